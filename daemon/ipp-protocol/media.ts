@@ -1,7 +1,9 @@
 // Parses PWG self-describing paper names (PWG 5101.1). They come from printers and clients, so a name that
 // does not parse is dropped.
+import type { SizeRange } from "../domain/jobs/custom-sizes.ts";
+import { bareMediaName, isSizeLimit, millimetresInName } from "../domain/jobs/paper-size.ts";
 import { type PrintOptions, plainPaper } from "../domain/jobs/print-options.ts";
-import { attribute, collection, integer } from "./build.ts";
+import { attribute, collection, integer, range } from "./build.ts";
 import { type Attribute, tags } from "./message.ts";
 
 export interface Media {
@@ -16,23 +18,22 @@ export const a4: Media = { name: "iso_a4_210x297mm", width: 21_000, height: 29_7
 /** Cap on the number of paper sizes offered; a longer list would help nobody. */
 const maxMediaCount = 64;
 
-const mediaNamePattern =
-  /^(?:iso|jis|jpn|prc|om|na|oe|roc)_[a-z0-9][a-z0-9.-]{0,60}_(\d{1,4}(?:\.\d{1,3})?)x(\d{1,4}(?:\.\d{1,3})?)(mm|in)$/;
+const mediaNamePattern = /^(?:iso|jis|jpn|prc|om|na|oe|roc|asme|custom)_[a-z0-9][a-z0-9.-]{0,60}_[^_]+$/;
 
-/**
- * Reads a paper's size from its name. Custom sizes and rolls are not accepted, because they could be neither
- * loaded nor priced.
- */
-export function parseMedia(name: string): Media | undefined {
-  const match = mediaNamePattern.exec(name);
-  if (!match) return undefined;
-  const scale = match[3] === "mm" ? 100 : 2540;
-  return { name, width: Math.round(Number(match[1]) * scale), height: Math.round(Number(match[2]) * scale) };
+/** Converts millimetres to IPP's unit, within the range of its integers. */
+const toHundredths = (millimetres: number): number => Math.min(2 ** 31 - 1, Math.round(millimetres * 100));
+
+/** Reads a paper's size from its name, and drops the name's suffix. The limits of custom sizes are no papers. */
+export function parseMedia(fullName: string): Media | undefined {
+  const name = bareMediaName(fullName);
+  const [width, height] = millimetresInName(name) ?? [];
+  if (!width || !height || isSizeLimit(name) || !mediaNamePattern.test(name)) return undefined;
+  return { name, width: toHundredths(width), height: toHundredths(height) };
 }
 
 /** Merges lists of paper names. A4 is always included and comes first. */
 export function unionOfMedia(lists: readonly (readonly string[])[]): readonly Media[] {
-  const names = new Set([a4.name, ...lists.flat()]);
+  const names = new Set([a4.name, ...lists.flat().map(bareMediaName)]);
   return [...names]
     .map(parseMedia)
     .filter((each) => each !== undefined)
@@ -46,8 +47,11 @@ export function unionOfMedia(lists: readonly (readonly string[])[]): readonly Me
 export function mediaByName(supported: readonly Media[], name: string): Media | undefined {
   const short = name.toLowerCase().replace(/^(?:iso|jis|na)-/, "");
   return (
-    supported.find((each) => each.name === name) ??
-    supported.find((each) => each.name.split("_")[1] === short)
+    supported.find((each) => each.name === bareMediaName(name)) ??
+    supported.find((each) => each.name.split("_")[1] === short) ??
+    supported.find(
+      (each) => each.name.split("_")[1] === short.replace(/[._].*|-(?:white|colored|transparent)$/, ""),
+    )
   );
 }
 
@@ -83,6 +87,22 @@ export const mediaSize = (media: Media): readonly Attribute[] => [
   integer("y-dimension", media.height),
 ];
 
+/** Builds the members of a `media-size` collection that stands for a range of sizes. */
+export const mediaSizeRange = ({ min, max }: SizeRange): readonly Attribute[] => [
+  range("x-dimension", toHundredths(min[0]), toHundredths(max[0])),
+  range("y-dimension", toHundredths(min[1]), toHundredths(max[1])),
+];
+
+const margins = ["bottom", "left", "right", "top"].map((edge) =>
+  integer(`media-${edge}-margin`, defaultMargin),
+);
+
+/** Builds the entry of `media-col-database` for a range of sizes. */
+export const mediaColRange = (sizes: SizeRange): readonly Attribute[] => [
+  collection("media-size", mediaSizeRange(sizes)),
+  ...margins,
+];
+
 /** Builds the members of a `media-col` collection (PWG 5100.7 §6.3). */
 export const mediaCol = (
   media: Media,
@@ -90,24 +110,21 @@ export const mediaCol = (
 ): readonly Attribute[] => [
   collection("media-size", mediaSize(media)),
   attribute("media-size-name", tags.keyword, media.name),
-  integer("media-bottom-margin", defaultMargin),
-  integer("media-left-margin", defaultMargin),
-  integer("media-right-margin", defaultMargin),
-  integer("media-top-margin", defaultMargin),
+  ...margins,
   keywordOrName("media-source", tray),
   keywordOrName("media-type", paperType),
 ];
 
 /**
- * Builds a job's `media-col`; undefined if the job names neither a tray nor a paper type, because `media`
- * alone is then enough.
+ * Builds a job's `media-col`; undefined if the job names no tray, paper type or custom size, because
+ * `media` alone is then enough.
  */
 export function jobMediaCol({
   media,
   tray,
   paperType,
 }: PrintOptions & { readonly media?: string }): Attribute | undefined {
-  if (tray === undefined && paperType === undefined) return undefined;
+  if (tray === undefined && paperType === undefined && !media?.startsWith("custom_")) return undefined;
   const size = media === undefined ? undefined : parseMedia(media);
   return collection("media-col", [
     ...(size

@@ -19,7 +19,9 @@ import {
 } from "./document.ts";
 import { finishesOf } from "./finishings.ts";
 import { capabilitiesForFormat, isStreamed, maxCopiesOf } from "../printers/format-support.ts";
+import { listSheetNames, takesMedia } from "./paper-choice.ts";
 import {
+  dimensionsOf,
   fitsOn,
   isSameSize,
   mediaSize,
@@ -251,8 +253,7 @@ function planPassThrough(
   if (first !== undefined) return { lacks: [first, ...rest] };
   // Larger pages would be cropped, because the box cannot scale these formats.
   const sheet = sizeOfMedia(ticket.media ?? "");
-  if (sheet && pagesOf(facts, ticket).some(({ size }) => !fitsOn(size, facts.odd, sheet)))
-    return { lacks: ["media"] };
+  if (sheet && pagesOf(facts, ticket).some((page) => !fitsOn(page, sheet))) return { lacks: ["media"] };
   const copies = copiesOf(facts, ticket);
   return {
     ticket,
@@ -272,9 +273,7 @@ function planPassThrough(
 function isOnOtherPaper(ticket: Ticket, facts: PackedFacts): boolean {
   const sheet = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
   if (sheet === undefined || ticket.numberUp !== 1) return false;
-  return pagesOf(facts, ticket).some(
-    ({ size }) => !isSameSize(paperSizes[size] ?? facts.odd ?? [1, 1], sheet),
-  );
+  return pagesOf(facts, ticket).some((page) => !isSameSize(dimensionsOf(page) ?? [1, 1], sheet));
 }
 
 function canConversionProvide(feature: Feature, request: PrintRequest): boolean {
@@ -365,15 +364,14 @@ function withSinglePaperSize(request: PrintRequest): Ticket {
   const [commonestSize] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
   const usual = [
     capabilities.mediaDefault ?? "",
-    ...usualPapers.filter((each) => capabilities.media.includes(each)),
+    ...usualPapers.filter((each) => takesMedia(capabilities, each)),
     ...usualPapers,
   ].filter(sizeOfMedia);
   return {
     ...ticket,
     media:
-      [...usual, ...capabilities.media.filter(sizeOfMedia)].find(
-        (each) => mediaSize(each) === commonestSize,
-      ) ?? (usual[0] as string),
+      [...usual, ...listSheetNames(capabilities)].find((each) => mediaSize(each) === commonestSize) ??
+      (usual[0] as string),
   };
 }
 

@@ -2,7 +2,8 @@
 // (impressions) and sheets that result.
 import { assert } from "../bug.ts";
 import type { DriverSettings } from "./driver-file.ts";
-import { mediaSize, type PaperSize, type SizeClass } from "./paper-size.ts";
+import { type OddSizeFacts, oddSizeOf } from "./odd-sizes.ts";
+import { type PageSize, pageSizeOfMedia, paperSizes, type SizeClass, toMillimetres } from "./paper-size.ts";
 import type { PrintOptions } from "./print-options.ts";
 
 /**
@@ -59,9 +60,8 @@ export const passThroughFormats: readonly DocumentFormat[] = [
 
 export type { SizeClass } from "./paper-size.ts";
 
-export interface Page {
+export interface Page extends PageSize {
   readonly color: boolean;
-  readonly size: SizeClass;
 }
 
 /** Resolution, pixel types and header settings of a client's PWG or Apple raster. */
@@ -83,7 +83,7 @@ export interface RasterFacts {
  * What inspecting a document found. `pages` are the document's own, before copies, page ranges and several
  * pages per side are applied.
  */
-export interface DocumentFacts {
+export interface DocumentFacts extends OddSizeFacts {
   readonly pages: readonly Page[];
   /**
    * Number of copies that the file itself requests. The total is this number times the copies in the job's
@@ -97,11 +97,6 @@ export interface DocumentFacts {
   readonly mediaInside?: string;
   /** Set if most pages are landscape, which changes the layout of several pages on a side. */
   readonly across?: true;
-  /**
-   * Width and height in points of the pages that have no standard paper size. Set only if all those pages are
-   * the same size.
-   */
-  readonly odd?: PaperSize;
   /** Set if the pages were counted without rendering. A charge based on this count is not verified. */
   readonly estimated?: true;
   /** Settings that a printer driver wrote into the file; absent if there are no relevant ones. */
@@ -346,14 +341,14 @@ export function impressionsOfCopy(facts: PackedFacts, ticket: Ticket): readonly 
   const chosen = listSelectedPages(facts, ticket);
   if (ticket.numberUp === 1 && ticket.color !== "monochrome" && ticket.media === undefined) return chosen;
   assert(ticket.numberUp >= 1, "number-up starts at 1");
-  const media = mediaSize(ticket.media);
+  const media = ticket.media === undefined ? undefined : pageSizeOfMedia(ticket.media);
   const orderedPages = isBooklet(ticket) ? bookletOrder(chosen.length).map((n) => chosen[n - 1]) : chosen;
   const impressions: Impression[] = [];
   for (let i = 0; i < orderedPages.length; i += ticket.numberUp) {
     const pagesOnSide = orderedPages.slice(i, i + ticket.numberUp).filter((each) => each !== undefined);
     impressions.push({
+      ...(media ?? pagesOnSide[0] ?? { size: "other" }),
       color: ticket.color !== "monochrome" && pagesOnSide.some(({ color }) => color),
-      size: media ?? pagesOnSide[0]?.size ?? "other",
     });
   }
   return impressions;
@@ -400,13 +395,24 @@ export function tallyOfCopy(facts: PackedFacts, ticket: Ticket): Tally {
 export const pagesOf = (facts: PackedFacts, { pageRanges }: Ticket): Tally =>
   tallyOfCopy(facts, pageRanges === undefined ? plainTicket : { ...plainTicket, pageRanges });
 
+/** Whether two sides have the same colour and size, and so the same price. */
+export const isSameKind = (a: Impression, b: Impression): boolean =>
+  a.color === b.color &&
+  a.size === b.size &&
+  a.millimetres?.[0] === b.millimetres?.[0] &&
+  a.millimetres?.[1] === b.millimetres?.[1];
+
+/** Makes the entry of a tally for `count` sides like this one. */
+export const countKind = ({ color, size, millimetres }: Impression, count: number): Tally[number] =>
+  millimetres ? { color, size, millimetres, count } : { color, size, count };
+
 /** `counts` with each of `impressions` added `times` times. */
 export function addToTally(counts: Tally, impressions: readonly Impression[], times: number): Tally {
   const all = counts.map((entry) => ({ ...entry }));
-  for (const { color, size } of impressions) {
-    const entry = all.find((candidate) => candidate.color === color && candidate.size === size);
+  for (const side of impressions) {
+    const entry = all.find((candidate) => isSameKind(candidate, side));
     if (entry) entry.count += times;
-    else all.push({ color, size, count: times });
+    else all.push(countKind(side, times));
   }
   return all;
 }
@@ -414,7 +420,11 @@ export function addToTally(counts: Tally, impressions: readonly Impression[], ti
 function listSelectedPages(facts: PackedFacts, ticket: Ticket): readonly Page[] {
   const chosen: Page[] = [];
   for (const [from, to] of rangesOf(facts, ticket))
-    for (let i = from - 1; i < to; i++) chosen.push(unpackPage(facts.pages.charAt(i)));
+    for (let i = from - 1; i < to; i++) {
+      const page = unpackPage(facts.pages.charAt(i));
+      const odd = paperSizes[page.size] ? undefined : oddSizeOf(facts, i);
+      chosen.push(odd ? { ...page, millimetres: toMillimetres(odd) } : page);
+    }
   return chosen;
 }
 

@@ -3,7 +3,7 @@
 import { sumBy } from "../sum.ts";
 import { hasBlankBacks, toBilledFacts } from "./blank-backs.ts";
 import { defined } from "../defined.ts";
-import { copiesOf, sidesOf } from "./document.ts";
+import { copiesOf, countKind, sidesOf } from "./document.ts";
 import type { AccountId } from "../ids.ts";
 import { findInterruption, type Interruption } from "./job-rest.ts";
 import { type Money, money } from "../money/money.ts";
@@ -250,9 +250,7 @@ export function pricePrintedSides(
   if (isOrderKnown || count === whole.count) return first;
   const cheapest = deduct(listed, {
     sidesPerSheet: whole.sidesPerSheet,
-    sides: listSides(
-      listed.lines.map(({ color, size, impressions }) => ({ color, size, count: impressions })),
-    ),
+    sides: listSides(listed.lines.map((line) => countKind(line, line.impressions))),
     count,
     priceOf: (part) =>
       part.finished > 0 ? listed.total : money(Math.min(listed.total, whole.priceOf(part))),

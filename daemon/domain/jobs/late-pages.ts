@@ -40,6 +40,7 @@ const subjectOf = (line: PriceLine): string =>
   [
     line.color,
     line.size,
+    line.millimetres,
     line.paperType,
     line.finish,
     line.group,

@@ -6,6 +6,7 @@ import {
   impressionsInCopy,
   impressionsOfCopy,
   isBooklet,
+  isSameKind,
   type PackedFacts,
   rangesOf,
   type ResumePoint,
@@ -93,7 +94,7 @@ export function tallyFirstSides(facts: PackedFacts, ticket: Ticket, printed: num
   const order = outputOrderOf(facts, ticket);
   const kinds = tallyOfCopy(facts, ticket).map((kind) => ({ ...kind, count: 0 }));
   impressionsOfCopy(facts, ticket).forEach((side, place) => {
-    const kind = kinds.find(({ color, size }) => color === side.color && size === side.size);
+    const kind = kinds.find((each) => isSameKind(each, side));
     if (kind) kind.count += countTimesOut(order, place, printed);
   });
   return kinds;

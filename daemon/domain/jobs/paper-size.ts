@@ -1,10 +1,6 @@
-// Paper sizes, and the choice of a printer's paper for a document. The same choice is sent to the printer,
-// shown to the user and priced.
+// Paper sizes, and the names that printers and clients give them.
 
-/**
- * Paper sizes that have their own price or label. `large` is any other size above Legal; `other` is
- * everything else and is priced as A4.
- */
+/** The classes into which pages are sorted. `large` is one of `largeSheets`, and `other` is any other size. */
 export type SizeClass =
   | "a5"
   | "letter"
@@ -18,17 +14,43 @@ export type SizeClass =
   | "large"
   | "other";
 
-/** Paper for plans and posters, smallest first. Each costs at least as much as the previous one. */
+/** Paper for plans and posters. */
 export const largeSizes = ["ledger", "a3", "large", "a2", "a1", "a0"] as const satisfies readonly SizeClass[];
 
 /** Says whether a size class is Ledger, A3 or larger. */
-export const isLarge = (size: SizeClass): boolean => rankOfLarge(size) >= 0;
-
-/** The place of a size in `largeSizes`, or -1. */
-export const rankOfLarge = (size: SizeClass): number => (largeSizes as readonly SizeClass[]).indexOf(size);
+export const isLarge = (size: SizeClass): boolean => (largeSizes as readonly SizeClass[]).includes(size);
 
 /** Portrait width and height in points (1/72 inch). */
 export type PaperSize = readonly [width: number, height: number];
+
+/** Width and height in millimetres. */
+export type Millimetres = readonly [width: number, height: number];
+
+const pointsPerMillimetre = 72 / 25.4;
+
+export const toPoints = ([width, height]: Millimetres): PaperSize => [
+  width * pointsPerMillimetre,
+  height * pointsPerMillimetre,
+];
+
+/** Converts a size to whole millimetres, the shorter side first. */
+export const toMillimetres = (size: PaperSize): Millimetres => [
+  Math.max(1, Math.round(Math.min(...size) / pointsPerMillimetre)),
+  Math.max(1, Math.round(Math.max(...size) / pointsPerMillimetre)),
+];
+
+export const areaOf = ([width, height]: PaperSize): number => width * height;
+
+/** The size of a page or of a printed side. */
+export interface PageSize {
+  readonly size: SizeClass;
+  /** The dimensions of a page of size `other` or `large`, if they are known. The shorter side comes first. */
+  readonly millimetres?: Millimetres;
+}
+
+/** Returns a page's width and height in points, if they are known. */
+export const dimensionsOf = ({ size, millimetres }: PageSize): PaperSize | undefined =>
+  paperSizes[size] ?? (millimetres && toPoints(millimetres));
 
 /** Dimensions of the named size classes. */
 export const paperSizes: Readonly<Partial<Record<SizeClass, PaperSize>>> = {
@@ -43,34 +65,35 @@ export const paperSizes: Readonly<Partial<Record<SizeClass, PaperSize>>> = {
   a0: [2383.94, 3370.39],
 };
 
-/** Paper larger than Legal that has no price of its own: B4 to B0, SRA3 and A3+, ANSI C to E, Arch B to E. */
-const largeSheets: readonly PaperSize[] = [
-  [709, 1001],
-  [729, 1032],
-  [1001, 1417],
-  [1417, 2004],
-  [2004, 2835],
-  [2835, 4008],
+/** Commercial paper larger than Legal that has no class of its own. */
+export const largeSheets = {
+  b4: [709, 1001],
+  "jis-b4": [729, 1032],
+  b3: [1001, 1417],
+  b2: [1417, 2004],
+  b1: [2004, 2835],
+  b0: [2835, 4008],
+  sra3: [907, 1276],
+  "a3-plus": [932, 1369],
+  "ansi-c": [1224, 1584],
+  "ansi-d": [1584, 2448],
+  "ansi-e": [2448, 3168],
+  "arch-b": [864, 1296],
+  "arch-c": [1296, 1728],
+  "arch-d": [1728, 2592],
+  "arch-e": [2592, 3456],
+} as const satisfies Record<string, PaperSize>;
 
-  [907, 1276],
-  [932, 1369],
-  [1224, 1584],
-  [1584, 2448],
-  [2448, 3168],
-
-  [864, 1296],
-  [1296, 1728],
-  [1728, 2592],
-  [2592, 3456],
-];
-
-/** Relative tolerance for rounding and trimming. No two commercial sizes are closer than this. */
-const tolerance = 0.03;
+/** Relative tolerance for rounding and trimming. */
+export const sizeTolerance = 0.03;
+/** On paper longer than A3+, that share would be centimetres, so the tolerance is 3 mm. Both are in points. */
+const poster = { minLength: 1400, tolerance: 9 };
 
 /** Says whether two sizes are the same paper within the tolerance, in either orientation. */
 export function isSameSize([a, b]: PaperSize, [c, d]: PaperSize): boolean {
+  const isPoster = Math.max(c, d) > poster.minLength;
   const near = (length: number, reference: number): boolean =>
-    Math.abs(length - reference) <= reference * tolerance;
+    Math.abs(length - reference) <= (isPoster ? poster.tolerance : reference * sizeTolerance);
   return near(Math.min(a, b), Math.min(c, d)) && near(Math.max(a, b), Math.max(c, d));
 }
 
@@ -79,42 +102,20 @@ export function sizeClass(width: number, height: number): SizeClass {
   const size = [width, height] as const;
   const [named] = Object.entries(paperSizes).find(([, sheet]) => isSameSize(size, sheet)) ?? [];
   if (named !== undefined) return named as SizeClass;
-  return largeSheets.some((sheet) => isSameSize(size, sheet)) ? "large" : "other";
+  return Object.values(largeSheets).some((sheet) => isSameSize(size, sheet)) ? "large" : "other";
 }
 
 /** The unprintable margin at each edge, in points. */
 const unprintableMargin = 18;
 
-/**
- * Whether a page fits on `sheet` without scaling. A4 and Letter count as interchangeable. `odd` gives the
- * dimensions of size `other` or `large`.
- */
-export function fitsOn(size: SizeClass, odd: PaperSize | undefined, sheet: PaperSize): boolean {
-  const page = paperSizes[size] ?? odd;
+/** Whether a page fits on `sheet` without scaling. A4 and Letter count as interchangeable. */
+export function fitsOn(pageSize: PageSize, sheet: PaperSize): boolean {
+  const { size } = pageSize;
+  const page = dimensionsOf(pageSize);
   if (page === undefined) return !isLarge(size);
   const on = sizeClass(...sheet);
   const isNear = (size === "a4" && on === "letter") || (size === "letter" && on === "a4");
   return isNear || page.every((side, i) => side <= (sheet[i] ?? 0) + 2 * unprintableMargin);
-}
-
-/** Classifies page sizes, and tracks whether all pages of no named size have the same dimensions. */
-export class OddSizes {
-  #odd: PaperSize | undefined;
-  #differ = false;
-
-  classOf(width: number, height: number): SizeClass {
-    const size = sizeClass(width, height);
-    if (paperSizes[size] === undefined) {
-      this.#odd ??= [width, height];
-      this.#differ ||= !isSameSize(this.#odd, [width, height]);
-    }
-    return size;
-  }
-
-  get facts(): { readonly odd?: PaperSize } {
-    const [width = 0, height = 0] = (this.#differ ? undefined : this.#odd) ?? [];
-    return width > 0 && height > 0 ? { odd: [Math.min(width, height), Math.max(width, height)] } : {};
-  }
 }
 
 /** The papers that users can choose, with their PWG media names. */
@@ -128,14 +129,36 @@ export const selectablePapers = {
 } as const satisfies Partial<Record<SizeClass, string>>;
 export type ChosenPaper = keyof typeof selectablePapers;
 
-const pointsPer: Readonly<Record<string, number>> = { mm: 72 / 25.4, in: 72 };
+/** A self-describing name (PWG 5101.1 §5). Printers may add any suffix, such as `-auto` or `_borderless`. */
+const mediaNamePattern = /^.*_(\d{1,6}(?:\.\d{1,6})?)x(\d{1,6}(?:\.\d{1,6})?)(mm|in)/i;
 
-/** Size in a self-describing name such as iso_a4_210x297mm (PWG 5101.1 §5). */
+/** Returns a paper's name without its suffix. */
+export const bareMediaName = (name: string): string => mediaNamePattern.exec(name)?.[0].toLowerCase() ?? name;
+
+/** Returns the dimensions that a name states, whether it names a paper or a limit of custom sizes. */
+export function millimetresInName(name: string): Millimetres | undefined {
+  const [, width, height, unit] = mediaNamePattern.exec(name) ?? [];
+  if (unit === undefined) return undefined;
+  const scale = unit.toLowerCase() === "in" ? 25.4 : 1;
+  return [Number(width) * scale, Number(height) * scale];
+}
+
+/** Whether a name states the smallest or largest size that a printer takes, and so is no paper. */
+export const isSizeLimit = (name: string): boolean => /^(?:custom|roll)_(?:min|max)[_.-]/i.test(name);
+
+/** Size of the paper with a name such as iso_a4_210x297mm. A roll of no stated length has none. */
 export function sizeOfMedia(name: string): PaperSize | undefined {
-  const [, width, height, unit = ""] =
-    /_(\d{1,4}(?:\.\d{1,4})?)x(\d{1,4}(?:\.\d{1,4})?)(mm|in)$/.exec(name) ?? [];
-  const points = pointsPer[unit];
-  return points === undefined ? undefined : [Number(width) * points, Number(height) * points];
+  const [, width, height, unit = ""] = mediaNamePattern.exec(name) ?? [];
+  const points = unit.toLowerCase() === "in" ? 72 : pointsPerMillimetre;
+  const size = [Number(width) * points, Number(height) * points] as const;
+  return areaOf(size) > 0 && !isSizeLimit(name) ? size : undefined;
+}
+
+/** The size of a side that is printed on the paper of this name. */
+export function pageSizeOfMedia(media: string): PageSize {
+  const size = mediaSize(media);
+  const sheet = paperSizes[size] ? undefined : sizeOfMedia(media);
+  return sheet ? { size, millimetres: toMillimetres(sheet) } : { size };
 }
 
 /** The size class of a PWG self-describing media name. */
@@ -147,64 +170,5 @@ export function mediaSize(media: string | undefined): SizeClass | undefined {
   return size ? sizeClass(...size) : "other";
 }
 
-/** The papers that a printer reports; `media` is empty if it reports none. */
-export interface PrinterPaper {
-  readonly media: readonly string[];
-  readonly mediaDefault?: string;
-}
-
-/** Pages of one size, and how many. */
-interface PagesOfSize {
-  readonly size: SizeClass;
-  readonly count: number;
-}
-
 /** Standard papers in order of preference. Every printer has one of them. */
 export const usualPapers: readonly string[] = ["iso_a4_210x297mm", "na_letter_8.5x11in"];
-const largePapers: readonly string[] = [
-  "na_ledger_11x17in",
-  "iso_a3_297x420mm",
-  "iso_a2_420x594mm",
-  "iso_a1_594x841mm",
-  "iso_a0_841x1189mm",
-];
-
-/**
- * Picks substitute paper if the printer lacks one of the document's page sizes. The first choice is the
- * document's most common page size. For posters, the next is the next larger paper, or the printer's largest.
- * The last resort is the printer's default. Returns undefined if no substitute is needed or the printer's
- * papers are unknown.
- */
-export function chooseSubstitutePaper(
-  pages: readonly PagesOfSize[],
-  odd: PaperSize | undefined,
-  printer: PrinterPaper,
-): string | undefined {
-  if (printer.media.length === 0) return undefined;
-  const findPaper = (size: SizeClass): string | undefined =>
-    printer.media.find((each) => isPaperFor(each, size, odd));
-  if (pages.every(({ size }) => findPaper(size) !== undefined)) return undefined;
-  const commonestSize = pages.toSorted((a, b) => b.count - a.count)[0]?.size ?? "other";
-  return (
-    findPaper(commonestSize) ??
-    (isLarge(commonestSize) ? chooseLargePaper(commonestSize, printer) : undefined) ??
-    chooseStandardPaper(printer)
-  );
-}
-
-function isPaperFor(media: string, size: SizeClass, odd: PaperSize | undefined): boolean {
-  if (size !== "other" && size !== "large") return mediaSize(media) === size;
-  const sheet = sizeOfMedia(media);
-  return odd !== undefined && sheet !== undefined && isSameSize(sheet, odd);
-}
-
-function chooseLargePaper(size: SizeClass, { media }: PrinterPaper): string | undefined {
-  const all = largePapers.filter((each) => media.includes(each));
-  return all.find((each) => rankOfLarge(mediaSize(each)) >= rankOfLarge(size)) ?? all.at(-1);
-}
-
-function chooseStandardPaper({ media, mediaDefault = "" }: PrinterPaper): string | undefined {
-  const defaultSize = mediaSize(mediaDefault);
-  if (media.includes(mediaDefault) && (defaultSize === "a4" || defaultSize === "letter")) return mediaDefault;
-  return usualPapers.find((each) => media.includes(each));
-}

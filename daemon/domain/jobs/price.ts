@@ -12,7 +12,6 @@ import {
   type Impression,
   impressionsInCopy,
   type PackedFacts,
-  type SizeClass,
   sidesOf,
   type Tally,
   type Ticket,
@@ -23,18 +22,13 @@ import { type FinishKind, finishesOf, kindOfFinish } from "./finishings.ts";
 import type { PriceName, PrinterName } from "../ids.ts";
 import { applyPermille, type Money, money, zero } from "../money/money.ts";
 import type { Offer } from "../limits/offer.ts";
-import { isLarge, largeSizes, rankOfLarge } from "./paper-size.ts";
 import type { SharedPurse } from "../limits/purse.ts";
 import type { Savings } from "../reports/saving.ts";
 import { foldForSearch } from "../search-text.ts";
+import { priceSide, type SidePrice, type SizePrices } from "./size-price.ts";
 import type { Watermark } from "./watermark.ts";
 
-export interface Prices {
-  /** Price of one black A4 impression; `color` is that of a colour one. */
-  readonly mono: Money;
-  readonly color: Money;
-  /** Factors of sizes other than A4, in permille: `{ a3: 2000 }`. A size that is not named costs as A4. */
-  readonly sizes: Readonly<Partial<Record<SizeClass, number>>>;
+export interface Prices extends SizePrices {
   /** Price factor for duplex impressions, in permille. Defaults to 1000. */
   readonly duplex?: number;
   /** Price per sheet of paper, of any size. Defaults to 0. */
@@ -171,13 +165,9 @@ export function sidePrices({
   };
 }
 
-export interface PriceLine {
+export interface PriceLine extends SidePrice {
   readonly color: boolean;
-  readonly size: SizeClass;
   readonly impressions: number;
-  /** Price per A4 impression, before the size factor in `permille`. */
-  readonly unitPrice: Money;
-  readonly permille: number;
   /** The duplex factor in permille, if one applies. */
   readonly duplex?: number;
   /** Set if this price line charges for paper instead of printed sides. Holds the number of sheets. */
@@ -266,7 +256,15 @@ export const quotePrintedPart = (
 
 /** Prices pages made at a copier. Paper is not charged separately, because copiers do not report sheets. */
 export function quoteCopies(service: "copy" | "scan" | "fax", sides: Tally, profile: UserPrices): Quote {
-  const { copier = {}, mono, color, sheet: _sheet, finishing: _finishing, ...prices } = profile;
+  const {
+    copier = {},
+    mono,
+    color,
+    sheet: _sheet,
+    finishing: _finishing,
+    largeFormat: _largeFormat,
+    ...prices
+  } = profile;
   const each = service === "copy" ? zero : (copier[service] ?? zero);
   const own =
     service === "copy"
@@ -342,25 +340,11 @@ export function quoteCheapestImpressions(
   return buildQuote(counts, paper, profile, isChargedAsDuplex(facts, ticket));
 }
 
-const unitPrice = (impression: Impression, profile: UserPrices): Money =>
-  impression.color ? profile.color : profile.mono;
-/**
- * Returns the price factor for the paper size of one printed side. If a large size has no factor of its own,
- * it takes the factor of the next smaller size that has one. That borrowed factor is never less than the
- * factor for the size `other`.
- */
-function sizeFactorOf({ size }: Impression, { sizes }: UserPrices): number {
-  const own = sizes[size];
-  if (own !== undefined || !isLarge(size)) return own ?? 1000;
-  const smaller = ["a3" as const, ...largeSizes.slice(0, rankOfLarge(size))];
-  return Math.max(
-    smaller.map((each) => sizes[each]).findLast((each) => each !== undefined) ?? 1000,
-    sizes.other ?? 0,
-  );
-}
 /** Unrounded cost in 1/1000 of Money, for comparisons only. */
-const costOf = (impression: Impression, profile: UserPrices): number =>
-  unitPrice(impression, profile) * sizeFactorOf(impression, profile);
+function costOf(impression: Impression, profile: UserPrices): number {
+  const { unitPrice, permille } = priceSide(impression, profile);
+  return unitPrice * permille;
+}
 
 const noImpressions = { color: false, size: "other", impressions: 0 } as const;
 const sumOf = (lines: readonly PriceLine[]): Money => money(totalAmount(lines));
@@ -419,16 +403,13 @@ function buildQuote(counts: Tally, paper: Paper, profile: UserPrices, bothSides:
   const lines = counts
     .filter((entry) => entry.count > 0)
     .map((entry): PriceLine => {
-      const price = unitPrice(entry, profile);
-      const factor = sizeFactorOf(entry, profile);
+      const side = priceSide(entry, profile);
       return {
         color: entry.color,
-        size: entry.size,
         impressions: entry.count,
-        unitPrice: price,
-        permille: factor,
+        ...side,
         ...(duplex === 1000 ? {} : { duplex }),
-        amount: applyPermille(price, 1000 * entry.count, factor, duplex),
+        amount: applyPermille(side.unitPrice, 1000 * entry.count, side.permille, duplex),
       };
     });
   lines.push(...buildPaperLines(paper, profile));

@@ -9,6 +9,7 @@ import {
   finishesOf,
   resolveFinish,
 } from "./finishings.ts";
+import { takesMedia } from "./paper-choice.ts";
 
 /** In the order of IPP's `orientation-requested`, which numbers them from 3. */
 export const orientations = ["portrait", "landscape", "reverse-landscape", "reverse-portrait"] as const;
@@ -95,7 +96,7 @@ export function paperInTray(
 ): Omit<LoadedTray, "tray"> {
   const [loaded, another] = printer.loaded?.filter((each) => each.tray === tray) ?? [];
   if (loaded === undefined || another !== undefined) return {};
-  const media = printer.media.find((name) => name === loaded.media);
+  const media = takesMedia(printer, loaded.media ?? "") ? loaded.media : undefined;
   const paperType = printer.paperTypes?.find((name) => name === loaded.paperType && name !== plainPaper);
   return defined({ media, paperType });
 }

@@ -11,7 +11,8 @@ import {
   toPrintFormat,
 } from "./document.ts";
 import { driverOmissions } from "./driver-file.ts";
-import { chooseSubstitutePaper, mediaSize } from "./paper-size.ts";
+import { chooseSubstitutePaper, takesMedia } from "./paper-choice.ts";
+import { mediaSize } from "./paper-size.ts";
 import { paperInTray } from "./print-options.ts";
 import { type Capabilities, defaultCapabilities } from "../printers/printer-capabilities.ts";
 
@@ -31,7 +32,7 @@ export function adaptTicketToPrinter(
   const inTray = paperInTray(ticket, capabilities);
   const media =
     (requestedMedia === undefined ? inTray.media : undefined) ??
-    preferLoadedPaper(chooseMediaToSend(requestedMedia, pages, facts, capabilities), pages, capabilities);
+    preferLoadedPaper(chooseMediaToSend(requestedMedia, pages, capabilities), pages, capabilities);
   const wantsColor = ticket.color === "color" && pages.some(({ color }) => color);
   return {
     ...rest,
@@ -143,7 +144,7 @@ function preferLoadedPaper(
   pages: Tally,
   { media, mediaReady }: Capabilities,
 ): string | undefined {
-  const ready = mediaReady?.filter((each) => media.includes(each)) ?? [];
+  const ready = mediaReady?.filter((each) => takesMedia({ media }, each)) ?? [];
   const [own, another] = new Set(pages.map(({ size }) => size));
   const size = sentMedia === undefined && another === undefined ? own : mediaSize(sentMedia);
   const near = { a4: "letter", letter: "a4" }[size as "a4"];
@@ -159,13 +160,12 @@ function preferLoadedPaper(
 function chooseMediaToSend(
   requestedMedia: string | undefined,
   pages: Tally,
-  { odd }: PackedFacts,
   capabilities: Capabilities,
 ): string | undefined {
-  const substitute = chooseSubstitutePaper(pages, odd, capabilities);
+  const substitute = chooseSubstitutePaper(pages, capabilities);
   if (requestedMedia === undefined) return substitute;
   const size = mediaSize(requestedMedia);
-  return !capabilities.media.includes(requestedMedia) &&
+  return !takesMedia(capabilities, requestedMedia) &&
     substitute === undefined &&
     pages.every((page) => page.size === size)
     ? undefined

@@ -6,6 +6,7 @@ import {
   addToTally,
   type Impression,
   impressionsOfCopy,
+  isSameKind,
   type PackedFacts,
   sidesOf,
   type Tally,
@@ -90,9 +91,7 @@ export const listSides = (tally: Tally): readonly Impression[] =>
 export function chooseOfferedSides(sequence: SideSequence, room: OfferRoom): OfferedSides {
   const { sides, count, order, sidesPerSheet } = sequence;
   const kinds = addToTally([], sides, 0);
-  const kindOf = sides.map((side) =>
-    kinds.findIndex(({ color, size }) => color === side.color && size === side.size),
-  );
+  const kindOf = sides.map((side) => kinds.findIndex((each) => isSameKind(each, side)));
   // For each kind of side, the position from which it is not offered.
   const ends = kinds.map(({ color }) => (isCounted(room, color, sidesPerSheet > 0) ? count : 0));
   const measureUpTo = (position: number): OfferedSides =>

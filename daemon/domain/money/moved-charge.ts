@@ -1,5 +1,5 @@
 // What a charge that is moved to another payer keeps of the one that it replaces.
-import type { Impression } from "../jobs/document.ts";
+import { countKind, type Impression, isSameKind } from "../jobs/document.ts";
 import type { ReservationId, RowId } from "../ids.ts";
 import { sumBy, totalAmount } from "../sum.ts";
 import { ownPartOf, userLegOf } from "./charge-funding.ts";
@@ -74,9 +74,9 @@ export function toChargedSequence(charged: ChargedSides): SideSequence {
   const kinds: readonly WeightedSides[] = (priced.some(({ amount }) => amount > 0) ? priced : even).toSorted(
     (a, b) => b.amount * a.impressions - a.amount * b.impressions,
   );
-  const sides = listSides(kinds.map(({ color, size, impressions }) => ({ color, size, count: impressions })));
+  const sides = listSides(kinds.map((line) => countKind(line, line.impressions)));
   const weightOf = (side: Impression): number => {
-    const alike = kinds.filter(({ color, size }) => color === side.color && size === side.size);
+    const alike = kinds.filter((each) => isSameKind(each, side));
     return (
       totalAmount(alike) /
       Math.max(

@@ -1,6 +1,7 @@
 // A printer's capabilities, and the features of a ticket that it lacks.
 import { type ColorMode, isBooklet, maxTicketCopies, type Quality, type Ticket } from "../jobs/document.ts";
 import { type Finishing, finishings } from "../jobs/finishings.ts";
+import { takesMedia } from "../jobs/paper-choice.ts";
 import { capabilitiesForFormat, type FormatCapabilities } from "./format-support.ts";
 import { listMissingOptions, type OptionCapabilities, type OptionFeature } from "../jobs/print-options.ts";
 
@@ -118,7 +119,7 @@ export function listUnsupportedFeatures(
     ["number-up", ticket.numberUp > 1 && !capabilities.numberUp?.includes(ticket.numberUp)],
     ["imposition-template", isBooklet(ticket)],
     ["page-ranges", ticket.pageRanges !== undefined && !supportsPageRanges(ticket, capabilities)],
-    ["media", ticket.media !== undefined && !capabilities.media.includes(ticket.media)],
+    ["media", ticket.media !== undefined && !takesMedia(capabilities, ticket.media)],
   ];
   return [
     ...lacks.filter(([, isMissing]) => isMissing).map(([feature]) => feature),

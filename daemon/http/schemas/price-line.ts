@@ -1,6 +1,8 @@
 // Schema of one line in the breakdown of a charge, as users and administrators see it.
 import { z } from "zod";
 import { finishKinds } from "../../domain/jobs/finishings.ts";
+import { largeFormatMeasures } from "../../domain/jobs/size-price.ts";
+import { note } from "../route.ts";
 import { moneyOut } from "./shapes.ts";
 
 /**
@@ -11,6 +13,25 @@ export const priceLine = z
   .object({
     color: z.boolean(),
     size: z.string(),
+    millimetres: z
+      .array(z.int())
+      .readonly()
+      .exactOptional()
+      .meta(
+        note(
+          "width and length of a page of size `large` or `other`",
+          "largeur et longueur d'une page de format `large` ou `other`",
+        ),
+      ),
+    by: z
+      .enum(largeFormatMeasures)
+      .exactOptional()
+      .meta(
+        note(
+          "`unitPrice` is that of a square metre or a metre, and `permille` the thousandths of it in one page",
+          "`unitPrice` est celui du mètre carré ou du mètre, et `permille` ses millièmes dans une page",
+        ),
+      ),
     impressions: z.int(),
     /** The price of an A4 page, before the size's factor (`permille`) is applied. */
     unitPrice: moneyOut,

@@ -52,11 +52,13 @@ const paperClasses = [
   ["legal-A4", 21_000, 27_940],
 ] as const;
 
-const largestPaper = (media: QueueOffer["media"]): string =>
-  paperClasses.find(([, minWidth, minLength]) =>
-    media.some(
-      ({ width, height }) => Math.min(width, height) >= minWidth && Math.max(width, height) >= minLength,
-    ),
+const largestPaper = ({ media, sizeRanges }: QueueOffer): string =>
+  paperClasses.find(
+    ([, minWidth, minLength]) =>
+      sizeRanges.some(({ max }) => max[0] * 100 >= minWidth && max[1] * 100 >= minLength) ||
+      media.some(
+        ({ width, height }) => Math.min(width, height) >= minWidth && Math.max(width, height) >= minLength,
+      ),
   )?.[0] ?? "<legal-A4";
 
 /** Formats that are not announced: people upload them on the web page, but no print client sends them. */
@@ -69,7 +71,7 @@ export function buildAdvertisement(
   { type, port, upgrades }: Endpoint,
   web: string | undefined,
 ): AdvertisedQueue {
-  const { queue, makeModel, formats, color, duplex, media } = offer;
+  const { queue, makeModel, formats, color, duplex } = offer;
   const uuid = derivePrinterUuid(identity, queue.name);
   const needsPassword = type === "ipps" && queue.leastStrength === "proven";
   const txt = {
@@ -87,7 +89,7 @@ export function buildAdvertisement(
     Color: toTxtBoolean(color),
     Duplex: toTxtBoolean(duplex),
     Copies: "T",
-    PaperMax: largestPaper(media),
+    PaperMax: largestPaper(offer),
     usb_CMD: deviceCommands(offer).join(","),
     ...defined({ adminurl: web }),
     ...(needsPassword ? { air: "username,password" } : {}),

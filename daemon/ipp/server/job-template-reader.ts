@@ -7,9 +7,8 @@ import { withOptionValues } from "../../domain/jobs/option-choices.ts";
 import type { Queue } from "../../domain/printers/printing.ts";
 import { keyword, outOfBand, textOf } from "../../ipp-protocol/build.ts";
 import { collationKeywords } from "../../ipp-protocol/finishings.ts";
-import { mediaByName } from "../../ipp-protocol/media.ts";
 import { type Attribute, type Range, type Resolution, tags, type Value } from "../../ipp-protocol/message.ts";
-import { type OptionChange, optionReaders } from "./option-readers.ts";
+import { findOfferedMedia, type OptionChange, optionReaders } from "./option-readers.ts";
 import type { QueueOffer } from "./queue-capabilities.ts";
 import { stripControlCharacters } from "./request-validation.ts";
 import { truncateUtf8 } from "./responses.ts";
@@ -125,8 +124,8 @@ const readers: ReadonlyMap<string, Reader> = new Map<string, Reader>([
   [
     "media",
     (attribute, offer) => {
-      const media = mediaByName(offer.media, singleKeyword(attribute) ?? "");
-      return media && { ticket: { media: media.name } };
+      const media = findOfferedMedia(offer, singleKeyword(attribute) ?? "");
+      return media === undefined ? undefined : { ticket: { media } };
     },
   ],
   ...optionReaders,

@@ -1,8 +1,10 @@
 // Reads the job attributes for trays, paper types, bins, finishes, orientation, scaling and the order of
 // copies.
+import { findCustomSize } from "../../domain/jobs/custom-sizes.ts";
 import type { Ticket } from "../../domain/jobs/document.ts";
 import { type Finish, finishByNumber, finishKinds, kindOfFinish } from "../../domain/jobs/finishings.ts";
 import type { OptionValues } from "../../domain/jobs/option-choices.ts";
+import { isSizeLimit, type Millimetres, millimetresInName } from "../../domain/jobs/paper-size.ts";
 import { orientations, plainPaper } from "../../domain/jobs/print-options.ts";
 import { collectionsOf, findAttribute, numberOf, plainText, textOf } from "../../ipp-protocol/build.ts";
 import {
@@ -11,7 +13,7 @@ import {
   noOrientation,
   orientationNumber,
 } from "../../ipp-protocol/finishings.ts";
-import { mediaBySize } from "../../ipp-protocol/media.ts";
+import { mediaByName, mediaBySize } from "../../ipp-protocol/media.ts";
 import { type Attribute, tags, type Value } from "../../ipp-protocol/message.ts";
 import type { QueueOffer } from "./queue-capabilities.ts";
 
@@ -150,17 +152,29 @@ function paperOptions(
     : { paperType };
 }
 
+/** Returns the name of the queue's paper of this size, which may be a custom size. */
+const findOfferedSize = ({ media, sizeRanges }: QueueOffer, size: Millimetres): string | undefined =>
+  mediaBySize(media, size[0] * 100, size[1] * 100)?.name ??
+  (Math.min(...size) > 0 ? findCustomSize(sizeRanges, size) : undefined);
+
+/** Returns the queue's name for the paper that a client names. CUPS writes a custom size as `Custom.850x2000mm`. */
+export function findOfferedMedia(offer: QueueOffer, name: string): string | undefined {
+  const size = isSizeLimit(name) ? undefined : millimetresInName(name.replace(/^custom\./i, "custom_"));
+  return mediaByName(offer.media, name)?.name ?? (size && findOfferedSize(offer, size));
+}
+
 /** Returns the PWG name of the requested size; undefined when none is requested. */
 function readSize(members: readonly Attribute[], offer: QueueOffer): string | "unavailable" | undefined {
   const [dimensions] = collectionsOf(members, "media-size");
   // Android puts the name inside `media-size`, instead of the dimensions.
   const name = textOf(members, "media-size-name") ?? textOf(dimensions, "media-size-name");
-  if (name !== undefined) return offer.media.find((each) => each.name === name)?.name ?? "unavailable";
+  if (name !== undefined) return findOfferedMedia(offer, name) ?? "unavailable";
   if (findAttribute(members, "media-size") === undefined) return undefined;
   const x = numberOf(dimensions, "x-dimension");
   const y = numberOf(dimensions, "y-dimension");
   return (
-    (x === undefined || y === undefined ? undefined : mediaBySize(offer.media, x, y))?.name ?? "unavailable"
+    (x === undefined || y === undefined ? undefined : findOfferedSize(offer, [x / 100, y / 100])) ??
+    "unavailable"
   );
 }
 

@@ -1,6 +1,7 @@
 // Computes a queue's capabilities as the union of its printers' capabilities. An option is announced only if
 // Quoin can pass it on to at least one of those printers.
 import { type ConversionEngine, planPrint } from "../../domain/jobs/conversion-plan.ts";
+import { listSizeRanges, mergeSizeRanges, type SizeRange } from "../../domain/jobs/custom-sizes.ts";
 import {
   type DocumentFormat,
   maxTicketCopies,
@@ -39,6 +40,8 @@ export interface QueueOffer {
   readonly pageRanges: boolean;
   readonly copies: number;
   readonly media: readonly Media[];
+  /** The rolls and custom sizes of the printers. */
+  readonly sizeRanges: readonly SizeRange[];
   /** The printers' default paper. */
   readonly usualMedia: Media;
   /** The paper that is loaded now; just the default paper if no printer reports it. */
@@ -152,6 +155,7 @@ function buildOffer(
     // pages inside the document, and each repeated page would be counted.
     copies: maxTicketCopies,
     media,
+    sizeRanges: mergeSizeRanges(capabilities.flatMap((each) => listSizeRanges(each.media))),
     ...findLoadedMedia(capabilities, media),
     qualities: ([3, 4, 5] as const).filter(
       (quality) => quality === 4 || capabilities.some((each) => each.qualities?.includes(quality)),

@@ -1,6 +1,7 @@
 // Job template attributes (RFC 8011 §5.2, PWG 5100.7, .13): the options that a job may have at this queue,
 // and their defaults. Clients show users what is listed here, so only options that Quoin passes on to a
 // printer are listed.
+import { nameSizeRange } from "../../../domain/jobs/custom-sizes.ts";
 import { finishesOf, finishNumbers } from "../../../domain/jobs/finishings.ts";
 import { orientations, plainPaper } from "../../../domain/jobs/print-options.ts";
 import {
@@ -24,7 +25,9 @@ import {
   keywordOrName,
   type Media,
   mediaCol,
+  mediaColRange,
   mediaSize,
+  mediaSizeRange,
 } from "../../../ipp-protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import { coverSheets, holdsOffered, sidesOffered } from "../job-template-reader.ts";
@@ -35,7 +38,10 @@ import {
   type PrinterSubject,
 } from "./attribute-types.ts";
 
-const mediaNames = ({ offer }: PrinterSubject): readonly string[] => offer.media.map((each) => each.name);
+const mediaNames = ({ offer }: PrinterSubject): readonly string[] => [
+  ...offer.media.map((each) => each.name),
+  ...offer.sizeRanges.flatMap((sizes) => nameSizeRange(sizes)),
+];
 
 /**
  * Builds the `media-col` values for these paper sizes. The queue's default paper comes first, then plain
@@ -209,10 +215,16 @@ const mediaAttributes: readonly PrinterAttribute[] = [
     name: "media-col-database",
     kind: "explicit",
     build: (subject) =>
-      setOf("media-col-database", tags.begCollection, listMediaCols(subject, subject.offer.media)),
+      setOf("media-col-database", tags.begCollection, [
+        ...listMediaCols(subject, subject.offer.media),
+        ...subject.offer.sizeRanges.map(mediaColRange),
+      ]),
   },
   declareTemplate("media-size-supported", ({ offer }) =>
-    setOf("media-size-supported", tags.begCollection, offer.media.map(mediaSize)),
+    setOf("media-size-supported", tags.begCollection, [
+      ...offer.media.map(mediaSize),
+      ...offer.sizeRanges.map(mediaSizeRange),
+    ]),
   ),
   declareTemplate("media-source-supported", ({ offer }) =>
     keywordOrName("media-source-supported", "auto", ...offer.options.trays),

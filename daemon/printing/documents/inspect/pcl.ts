@@ -8,7 +8,8 @@ import {
   type Page,
   type Sides,
 } from "../../../domain/jobs/document.ts";
-import { OddSizes, sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
+import { OddSizes } from "../../../domain/jobs/odd-sizes.ts";
+import { sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { DriverFileReader } from "../driver-files/file-reader.ts";
 import type { DocumentPiece } from "../driver-files/splitter.ts";

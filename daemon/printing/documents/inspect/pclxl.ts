@@ -1,15 +1,19 @@
 // Parses PCL XL (HP, PCL XL Feature Reference Protocol Class 2.0): a header line that gives the byte order,
 // then values, attribute ids and operators.
 import type { SizeClass } from "../../../domain/jobs/document.ts";
+import { largeSheets, type PaperSize, paperSizes } from "../../../domain/jobs/paper-size.ts";
 import type { PclPages, PclReader } from "./pcl-pages.ts";
 
 /** Size in bytes of a number, by the low bits of its tag: ubyte, uint16, uint32, sint16, sint32, real32. */
 const widths = [1, 2, 4, 2, 4, 4] as const;
+const real32 = 5;
 
 const attributes = {
   colorSpace: 3,
   rgbColor: 11,
   mediaSize: 37,
+  customMediaSize: 47,
+  customMediaSizeUnits: 48,
   pageCopies: 49,
   simplex: 52,
   duplex: 53,
@@ -36,6 +40,23 @@ const sizes: Readonly<Record<string, SizeClass>> = {
   A5: "a5",
 };
 
+/** Of the papers without a class, only JIS B4 is large enough to cost more than A4. */
+const jisB4 = /^(?:10|J(?:IS)? ?B4)$/;
+/** Points in an inch, a millimetre and a tenth of one, by the value of CustomMediaSizeUnits. */
+const pointsPerUnit = [72, 72 / 25.4, 7.2 / 25.4] as const;
+
+type AttributeValue = number | Buffer | [x: number, y: number];
+
+/** Reads the paper that a page names, if any. An unknown paper has the dimensions 0. */
+function readPaper(values: ReadonlyMap<number, AttributeValue>): PaperSize | undefined {
+  const custom = values.get(attributes.customMediaSize);
+  const points = pointsPerUnit[Number(values.get(attributes.customMediaSizeUnits))] ?? 0;
+  if (Array.isArray(custom)) return [custom[0] * points, custom[1] * points];
+  const name = values.get(attributes.mediaSize)?.toString().toUpperCase();
+  if (name === undefined) return undefined;
+  return jisB4.test(name) ? largeSheets["jis-b4"] : (paperSizes[sizes[name] ?? "other"] ?? [0, 0]);
+}
+
 /** The MediaSize number for a paper size; undefined if PCL XL has none. */
 export function toPclXlMediaNumber(size: SizeClass): number | undefined {
   // `sizes` has both numbers and names as keys. `Object.entries` lists the numbers first, so a number is
@@ -47,9 +68,9 @@ export function toPclXlMediaNumber(size: SizeClass): number | undefined {
 /** Creates a reader of PCL XL that reports each page, with its size and colour, to `pages`. */
 export function createPclXlReader(pages: PclPages): PclReader {
   let littleEndian: boolean | undefined;
-  let value: number | Buffer = 0;
-  let attributeValues = new Map<number, number | Buffer>();
-  let size: SizeClass | undefined;
+  let value: AttributeValue = 0;
+  let attributeValues = new Map<number, AttributeValue>();
+  let size: PaperSize | undefined;
   let color = false;
   let inColor = false;
   let isPageOpen = false;
@@ -57,8 +78,13 @@ export function createPclXlReader(pages: PclPages): PclReader {
   const readNumber = (bytes: Buffer, at: number, width: number): number =>
     littleEndian ? bytes.readUIntLE(at, width) : bytes.readUIntBE(at, width);
 
+  const readSide = (bytes: Buffer, at: number, tag: number): number =>
+    (tag & 7) === real32
+      ? bytes[littleEndian ? "readFloatLE" : "readFloatBE"](at)
+      : readNumber(bytes, at, widths[tag & 7] ?? 1);
+
   const endPage = (): void => {
-    if (isPageOpen) pages.add({ color, size: size ?? pages.classOf(...pages.paper) });
+    if (isPageOpen) pages.add({ color, size: pages.classOf(...(size ?? pages.paper)) });
     isPageOpen = false;
   };
 
@@ -71,8 +97,7 @@ export function createPclXlReader(pages: PclPages): PclReader {
       endPage();
       isPageOpen = true;
       color = false;
-      const media = attributeValues.get(attributes.mediaSize);
-      if (media !== undefined) size = sizes[String(media).toUpperCase()] ?? "other";
+      size = readPaper(attributeValues) ?? size;
       const duplexMode = attributeValues.get(attributes.duplex);
       if (duplexMode !== undefined)
         pages.sides(duplexMode === 0 ? "two-sided-short-edge" : "two-sided-long-edge");
@@ -93,7 +118,10 @@ export function createPclXlReader(pages: PclPages): PclReader {
     const count = { 192: 1, 208: 2, 224: 4 }[tag & 0xf0] ?? 1;
     if ((tag & 0xf8) !== 0xc8) {
       if (at + 1 + width * count > bytes.length) return undefined;
-      value = count === 1 ? readNumber(bytes, at + 1, width) : 0;
+      value =
+        count === 1
+          ? readNumber(bytes, at + 1, width)
+          : [readSide(bytes, at + 1, tag), readSide(bytes, at + 1 + width, tag)];
       return 1 + width * count;
     }
     const head = bytes[at + 1] === 0xc1 ? 4 : 3; // the array's length is itself a tagged number

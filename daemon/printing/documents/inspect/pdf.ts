@@ -2,7 +2,7 @@
 // documents of up to 200 pages, 1 MB and 256 kB per page, where it is faster; poppler, if installed, renders
 // the rest.
 import type { DocumentFacts, Page } from "../../../domain/jobs/document.ts";
-import { OddSizes } from "../../../domain/jobs/paper-size.ts";
+import { OddSizes } from "../../../domain/jobs/odd-sizes.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
 import type { InspectSettings } from "./inspection-limits.ts";
@@ -161,7 +161,7 @@ const isMostlyLandscape = (drawing: Exclude<Drawing, Refusal | "gave-up">): bool
 function toPageFacts(
   drawing: Exclude<Drawing, Refusal | "gave-up">,
   tree: PdfPageTree | undefined,
-): Pick<DocumentFacts, "pages" | "odd"> {
+): Pick<DocumentFacts, "pages" | "odd" | "mixedSizes"> {
   const treePages = tree?.pages.length === drawing.length ? tree.pages : undefined;
   const sizes = new OddSizes();
   const pages = drawing.map(({ color, width, height }, i): Page => {

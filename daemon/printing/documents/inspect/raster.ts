@@ -3,7 +3,8 @@
 // resolution. Only coloured pixels are added to their cell, so grey and white areas cost almost nothing.
 import { crc32 } from "node:zlib";
 import type { DocumentFacts, Page, Sides } from "../../../domain/jobs/document.ts";
-import { OddSizes, type PaperSize } from "../../../domain/jobs/paper-size.ts";
+import { OddSizes } from "../../../domain/jobs/odd-sizes.ts";
+import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
 import type { Transform } from "../../../domain/printers/raster.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { ColorRule } from "./inspection-limits.ts";

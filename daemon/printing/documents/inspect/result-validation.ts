@@ -11,6 +11,7 @@ import {
 } from "../../../domain/jobs/document.ts";
 import { type DriverSettings, driverOptions, removedCommands } from "../../../domain/jobs/driver-file.ts";
 import { allFinishes } from "../../../domain/jobs/finishings.ts";
+import { maxOddSizes, maxPagesWithPlaces, type OddSizeFacts } from "../../../domain/jobs/odd-sizes.ts";
 import { type PaperSize, paperSizes } from "../../../domain/jobs/paper-size.ts";
 import { isOptionName } from "../../../domain/jobs/print-options.ts";
 import { type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
@@ -98,11 +99,20 @@ function parseFactsOrRefusal(value: unknown, maxPages: number): DocumentFacts | 
     ...defined({ mediaInside, raster }),
     ...(across === true ? { across } : {}),
     ...(isSize(odd) ? { odd } : {}),
+    ...parseMixedSizes(value["mixedSizes"]),
     ...(estimated === true ? { estimated } : {}),
     ...(isObject(driver) ? { driver: parseDriver(driver, pages.length) } : {}),
     ...(needsCorrection === true ? { needsCorrection } : {}),
     engine,
   };
+}
+
+function parseMixedSizes(value: unknown): OddSizeFacts {
+  if (!isObject(value)) return {};
+  const { sizes, places } = value;
+  if (!Array.isArray(sizes) || sizes.length > maxOddSizes || !sizes.every(isSize)) return {};
+  if (typeof places !== "string" || places.length > maxPagesWithPlaces || /[^0-9a-z]/.test(places)) return {};
+  return { mixedSizes: { sizes, places } };
 }
 
 function parseDriver(value: Record<string, unknown>, pages: number): DriverSettings {

@@ -4,6 +4,7 @@
 import { defined } from "../../../domain/defined.ts";
 import type { Ticket } from "../../../domain/jobs/document.ts";
 import { finishesOf, resolveFinish } from "../../../domain/jobs/finishings.ts";
+import { findPrinterMedia } from "../../../domain/jobs/paper-choice.ts";
 import { finishesAt } from "../../../domain/jobs/print-options.ts";
 import {
   type Capabilities,
@@ -76,10 +77,10 @@ export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): re
 
 /**
  * `media` and `media-col` exclude each other (PWG 5100.7), so the size goes into `media-col` when a tray or
- * paper type is named.
+ * paper type is named. So does a custom size, for which the printer has no name.
  */
 function mediaAttribute(ticket: Ticket, capabilities: Capabilities): Attribute | undefined {
-  const media = capabilities.media.find((name) => name === ticket.media);
+  const media = ticket.media === undefined ? undefined : findPrinterMedia(capabilities, ticket.media);
   const tray = capabilities.trays?.find((name) => name === ticket.tray);
   const paperType = capabilities.paperTypes?.find((name) => name === ticket.paperType);
   return (

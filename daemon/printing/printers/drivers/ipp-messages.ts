@@ -3,7 +3,10 @@
 import { createHash } from "node:crypto";
 import { defined } from "../../../domain/defined.ts";
 import type { ReservationId } from "../../../domain/ids.ts";
+import { nameSizeRange } from "../../../domain/jobs/custom-sizes.ts";
 import type { JobState } from "../../../domain/jobs/job.ts";
+import { keepPlainestNames } from "../../../domain/jobs/paper-choice.ts";
+import { bareMediaName, isSizeLimit } from "../../../domain/jobs/paper-size.ts";
 import { type SeenDevice, toIdentifier } from "../../../domain/printers/device-identity.ts";
 import { type Capabilities, usualMargin } from "../../../domain/printers/printer-capabilities.ts";
 import {
@@ -36,7 +39,7 @@ import {
 } from "./ipp-formats.ts";
 import { orderAttributes, pricedAttributes } from "./ipp-job-attributes.ts";
 import { meterAttributes, readIppMeter, readIppSerial } from "./ipp-meter.ts";
-import { optionAttributes, readLoadedTrays, readOptions } from "./ipp-options.ts";
+import { optionAttributes, readLoadedTrays, readOptions, readSizeRanges } from "./ipp-options.ts";
 import { readPaperLevels, readSupplies, supplyAttributes } from "./ipp-supplies.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
 
@@ -109,6 +112,7 @@ const capabilityAttributes: readonly [string, ...string[]] = [
   ...formatAttributes,
   "print-color-mode-supported",
   "media-supported",
+  "media-size-supported",
   "media-default",
   "media-ready",
   "print-quality-supported",
@@ -298,7 +302,7 @@ export function readAnnouncedCapabilities(response: Message, askedAt: number): A
     color: booleanOf(from, "color-supported") ?? modes.includes("color"),
     duplex,
     copies,
-    media: readKeywords(from, "media-supported", maxKeywords),
+    media: readMedia(from),
     ...readLoadedMedia(from),
     ...(modes.length === 0 ? {} : { colorModes: modes }),
     ...defined({ numberUp }),
@@ -349,9 +353,18 @@ const isPrintServer = (cupsVersion: string | undefined): boolean =>
 const isSpoolFull = (from: Group | undefined): boolean =>
   readKeywords(from, "printer-state-reasons", maxReasons).some((each) => /^spool-area-full(-|$)/.test(each));
 
+/** Reads one name for each paper, and the limits of rolls and custom sizes, which some printers give only as ranges. */
+function readMedia(from: Group | undefined): readonly string[] {
+  const names = keepPlainestNames(readKeywords(from, "media-supported", Number.POSITIVE_INFINITY));
+  const limits = names.some(isSizeLimit)
+    ? names.filter(isSizeLimit).slice(0, maxModes)
+    : readSizeRanges(from).flatMap((sizes, n) => nameSizeRange(sizes, `.${n + 1}`));
+  return [...names.filter((name) => !isSizeLimit(name)).slice(0, maxKeywords - limits.length), ...limits];
+}
+
 function readLoadedMedia(from: Group | undefined): Pick<Capabilities, "mediaDefault" | "mediaReady"> {
-  const [defaultMedia] = readKeywords(from, "media-default", 1);
-  const ready = readKeywords(from, "media-ready", maxModes);
+  const [defaultMedia] = readKeywords(from, "media-default", 1).map(bareMediaName);
+  const ready = readKeywords(from, "media-ready", maxModes).map(bareMediaName);
   return { ...defined({ mediaDefault: defaultMedia }), ...(ready.length === 0 ? {} : { mediaReady: ready }) };
 }
 

@@ -1,12 +1,14 @@
 // Reads the trays, paper types, bins, finishes and other options that an IPP printer announces (PWG 5100.1,
 // 5100.2, 5100.7, 5100.13). Pure.
 import { defined } from "../../../domain/defined.ts";
+import type { SizeRange } from "../../../domain/jobs/custom-sizes.ts";
 import {
   type Finisher,
   finishByNumber,
   finishNumbers,
   resolveFinish,
 } from "../../../domain/jobs/finishings.ts";
+import { bareMediaName } from "../../../domain/jobs/paper-size.ts";
 import {
   isOptionName,
   type LoadedTray,
@@ -14,7 +16,14 @@ import {
   orientations,
   scalings,
 } from "../../../domain/jobs/print-options.ts";
-import { collectionsOf, numberOf, numbersOf, textOf, textsOf } from "../../../ipp-protocol/build.ts";
+import {
+  collectionsOf,
+  rangesOf,
+  numberOf,
+  numbersOf,
+  textOf,
+  textsOf,
+} from "../../../ipp-protocol/build.ts";
 import { collationKeywords, noFinishing, orientationNumber } from "../../../ipp-protocol/finishings.ts";
 import { mediaBySize, parseMedia } from "../../../ipp-protocol/media.ts";
 import type { Attribute, Group } from "../../../ipp-protocol/message.ts";
@@ -76,6 +85,33 @@ function readFinishes(numbers: readonly number[]): Pick<OptionCapabilities, "fin
   return { finishes, ...(Object.keys(finishings).length === 0 ? {} : { finishings }) };
 }
 
+/** A plotter lists one range for each width of roll. */
+const maxSizeRanges = 16;
+/** The longest side that a paper's name can state. An endless roll may be given as the largest integer. */
+const maxSideMm = 999_999;
+
+/** Reads the ranges in `media-size-supported`. One with a fixed width is a roll. */
+export function readSizeRanges(printer: Group | undefined): readonly SizeRange[] {
+  const readSide = (size: readonly Attribute[], name: string): readonly [min: number, max: number] => {
+    const fixed = numberOf(size, name) ?? 0;
+    const { from, to } = rangesOf(size, name)[0] ?? { from: fixed, to: fixed };
+    return [Math.max(0, from / 100), Math.min(maxSideMm, to / 100)];
+  };
+  const ranges = collectionsOf(printer, "media-size-supported").flatMap((size): SizeRange[] => {
+    const [minWidth, maxWidth] = readSide(size, "x-dimension");
+    const [minLength, maxLength] = readSide(size, "y-dimension");
+    if (maxWidth <= 0 || maxLength <= minLength) return [];
+    return [
+      {
+        kind: minWidth === maxWidth ? "roll" : "custom",
+        min: [minWidth, minLength],
+        max: [maxWidth, maxLength],
+      },
+    ];
+  });
+  return ranges.slice(0, maxSizeRanges);
+}
+
 /** Reads `media-col-ready`. Printers list one tray several times, once for each set of margins. */
 export function readLoadedTrays(printer: Group | undefined): readonly LoadedTray[] {
   const sizes = textsOf(printer, "media-ready").flatMap((name) => parseMedia(name) ?? []);
@@ -87,7 +123,7 @@ export function readLoadedTrays(printer: Group | undefined): readonly LoadedTray
     if (tray === undefined) continue;
     const [size] = collectionsOf(entry, "media-size");
     const media =
-      sizes.find(({ name }) => name === textOf(entry, "media-size-name")) ??
+      sizes.find(({ name }) => name === bareMediaName(textOf(entry, "media-size-name") ?? "")) ??
       mediaBySize(sizes, numberOf(size, "x-dimension") ?? 0, numberOf(size, "y-dimension") ?? 0);
     const loaded = { tray, ...defined({ media: media?.name, paperType: nameIn(entry, "media-type") }) };
     trays.set(JSON.stringify(loaded), loaded);

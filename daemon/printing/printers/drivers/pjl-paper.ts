@@ -1,4 +1,5 @@
 // Maps paper names between PJL and PWG 5101.1. Pure.
+import { bareMediaName } from "../../../domain/jobs/paper-size.ts";
 
 const names: readonly (readonly [pjl: string, pwg: string])[] = [
   ["A4", "iso_a4_210x297mm"],
@@ -14,7 +15,8 @@ const names: readonly (readonly [pjl: string, pwg: string])[] = [
 ];
 
 /** The PJL name for a PWG paper name. */
-export const toPjlPaper = (media: string): string | undefined => names.find(([, pwg]) => pwg === media)?.[0];
+export const toPjlPaper = (media: string): string | undefined =>
+  names.find(([, pwg]) => pwg === bareMediaName(media))?.[0];
 /** The PWG name for a PJL paper name, ignoring case. */
 export const fromPjlPaper = (paper: string): string | undefined =>
   names.find(([pjl]) => pjl === paper.toUpperCase())?.[1];
