@@ -79,6 +79,7 @@ export type RefusalCode =
   | "directory-must-change" // the password is right, and the directory wants it changed first
   | "directory-restricted" // the password is right, and the directory allows other hours or computers only
   | "document-damaged"
+  | "document-dynamic-form" // an XFA form whose only page asks for another viewer
   | "document-font-missing" // no font has some characters of the text
   | "document-for-browser" // a web page, which should be printed from a browser
   | "document-for-mail" // a mail message, which should be printed from a mail program
@@ -87,6 +88,8 @@ export type RefusalCode =
   | "document-format-not-supported" // `other` names a printer that accepts the format
   | "document-locked" // the document needs a password that cannot be asked for
   | "document-password-error"
+  | "document-portfolio" // a PDF whose page is only the cover of the files in it
+  | "document-protected" // the content opens only with a certificate or a rights server
   | "document-too-large"
   | "document-unreadable" // inspection gave up; an administrator can review the document
   | "join-token-expired"

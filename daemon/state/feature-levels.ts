@@ -160,6 +160,9 @@ export const orderPartsFrom = 4;
 /** People are told of a card that was added in their name. An older box has no sentence for it. */
 export const cardNewsFrom = 4;
 
+/** A document can be refused as a dynamic form, a portfolio or protected. An older box has no sentence for it. */
+export const placeholderProblemsFrom = 4;
+
 /** A scan can end as mailed without an answer. An older box has no sentence for it. */
 export const unconfirmedScanMailsFrom = 4;
 

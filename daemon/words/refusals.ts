@@ -14,6 +14,11 @@ const unusable: RefusalRule = { ipp: "client-error-bad-request", http: 422 };
 const badRequest: RefusalRule = { ipp: "client-error-bad-request", http: 400 };
 const badGateway: RefusalRule = { ipp: "server-error-temporary-error", http: 502 };
 const unavailable: RefusalRule = { ipp: "server-error-service-unavailable", http: 503 };
+const unprintable: RefusalRule = {
+  ipp: "client-error-document-unprintable-error",
+  http: 422,
+  reason: "document-unprintable-error",
+};
 const notPrintedHere: RefusalRule = {
   ipp: "client-error-document-format-not-supported",
   http: 415,
@@ -140,16 +145,9 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
     http: 422,
     reason: "document-format-error",
   },
-  "document-empty": {
-    ipp: "client-error-document-unprintable-error",
-    http: 422,
-    reason: "document-unprintable-error",
-  },
-  "document-font-missing": {
-    ipp: "client-error-document-unprintable-error",
-    http: 422,
-    reason: "document-unprintable-error",
-  },
+  "document-dynamic-form": unprintable,
+  "document-empty": unprintable,
+  "document-font-missing": unprintable,
   "document-for-browser": notPrintedHere,
   "document-for-mail": notPrintedHere,
   "document-for-program": notPrintedHere,
@@ -169,12 +167,10 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
     http: 422,
     reason: "document-password-error",
   },
+  "document-portfolio": unprintable,
+  "document-protected": unprintable,
   "document-too-large": { ipp: "client-error-request-entity-too-large", http: 413 },
-  "document-unreadable": {
-    ipp: "client-error-document-unprintable-error",
-    http: 422,
-    reason: "document-unprintable-error",
-  },
+  "document-unreadable": unprintable,
   // The document is on a box that is not responding, so the client may retry.
   "job-not-here": { ipp: "client-error-document-access-error", http: 503, reason: "resources-are-not-ready" },
   "job-password-wait": { ...conflict, reason: "job-password-wait", more: { operator: ["number"] } },

@@ -95,12 +95,15 @@ export const labels = {
   "least.proven": "password",
 
   "problem.document-damaged": "document damaged",
+  "problem.document-dynamic-form": "form for Adobe Reader",
   "problem.document-empty": "document empty",
   "problem.document-font-missing": "letters missing here",
   "problem.document-format-not-supported": "format not supported",
   "problem.document-locked": "has a password",
   "problem.document-password-error": "password-protected",
   "problem.document-unreadable": "document unreadable",
+  "problem.document-portfolio": "PDF portfolio",
+  "problem.document-protected": "document protected",
   "problem.document-too-large": "document too large",
 
   "printer.idle": "ready",

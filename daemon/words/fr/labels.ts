@@ -98,12 +98,15 @@ export const labels: Translation<typeof english> = {
   "least.proven": "mot de passe",
 
   "problem.document-damaged": "document abîmé",
+  "problem.document-dynamic-form": "formulaire pour Adobe Reader",
   "problem.document-empty": "document vide",
   "problem.document-font-missing": "lettres non imprimables ici",
   "problem.document-format-not-supported": "format non pris en charge",
   "problem.document-locked": "a un mot de passe",
   "problem.document-password-error": "protégé par mot de passe",
   "problem.document-unreadable": "document illisible",
+  "problem.document-portfolio": "porte-documents PDF",
+  "problem.document-protected": "document protégé",
   "problem.document-too-large": "document trop gros",
 
   "printer.idle": "prête",

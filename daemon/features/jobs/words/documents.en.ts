@@ -3,6 +3,7 @@
 
 export const documents = {
   "refused.document-damaged": "This document is damaged. Save it again, then resend it.",
+  "refused.document-dynamic-form": "This form only opens in Adobe Reader. Open it there, then print it.",
   "refused.document-empty": "This document is empty, or doesn't have the pages you chose.",
   "refused.document-font-missing": "Some letters in this text can't be printed here. Send it as a PDF.",
   "refused.document-for-browser": "This is a web page. Open it in your browser and print it from there.",
@@ -13,6 +14,10 @@ export const documents = {
     "This printer can't read this kind of document. {other} can print it.",
   "refused.document-locked": "This protected document can't be opened here. Save it as a PDF and send that.",
   "refused.document-password-error": "This document has a password. Type it on your page or at the printer.",
+  "refused.document-portfolio":
+    "This PDF is a portfolio. Open it in Adobe Reader, then send each file separately.",
+  "refused.document-protected":
+    "This document is protected. Print it from its own app, or ask for an unprotected copy.",
   "refused.document-too-large": "This document is too large. Send it in several parts.",
   "refused.document-unreadable": "This document can't be read. Send it as a PDF.",
 } as const;

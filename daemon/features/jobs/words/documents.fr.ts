@@ -6,6 +6,8 @@ import type { documents as english } from "./documents.en.ts";
 
 export const documents: Translation<typeof english> = {
   "refused.document-damaged": "Ce document est abîmé. Enregistrez-le de nouveau, puis renvoyez-le.",
+  "refused.document-dynamic-form":
+    "Ce formulaire ne s'affiche que dans Adobe Reader. Imprimez-le depuis ce logiciel.",
   "refused.document-empty": "Ce document est vide, ou n'a pas les pages choisies.",
   "refused.document-font-missing": "Certaines lettres de ce texte ne s'impriment pas ici. Envoyez-le en PDF.",
   "refused.document-for-browser": "C'est une page web. Ouvrez-la dans votre navigateur, puis imprimez-la.",
@@ -19,6 +21,10 @@ export const documents: Translation<typeof english> = {
     "Ce document protégé ne s'ouvre pas ici. Enregistrez-le en PDF, puis renvoyez-le.",
   "refused.document-password-error":
     "Ce document a un mot de passe. Tapez-le sur votre page ou à l'imprimante.",
+  "refused.document-portfolio":
+    "Ce PDF est un porte-documents. Ouvrez-le dans Adobe Reader, puis envoyez chaque fichier.",
+  "refused.document-protected":
+    "Ce document est protégé. Imprimez-le depuis son logiciel, ou demandez une copie sans protection.",
   "refused.document-too-large": "Ce document est trop gros. Envoyez-le en plusieurs parties.",
   "refused.document-unreadable": "Ce document est illisible. Envoyez-le en PDF.",
 };

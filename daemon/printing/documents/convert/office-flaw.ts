@@ -7,12 +7,20 @@ import { detectOfficeFormat, isLockedArchive } from "../office-archive.ts";
 import { type CompoundFile, openCompoundFile } from "./compound-file.ts";
 
 /**
- * Says whether an Office document (of either the binary or the XML generation) is password-protected, without
- * starting LibreOffice.
+ * The entries that rights management adds to a binary and to an XML document ([MS-OFFCRYPTO] §2.2). Beside them
+ * may stand a readable page that only says that the document is protected.
  */
-export function isLockedOffice(document: HeldDocument): boolean {
+const rightsEntries = ["\tDRMContent", "\tDRMDataSpace", "DRMEncryptedDataSpace", "DRMEncryptedTransform"];
+
+/**
+ * Finds a password or rights management on an Office document (of either the binary or the XML generation),
+ * without starting LibreOffice.
+ */
+export function detectOfficeProtection(document: HeldDocument): RefusalCode | undefined {
   const file = openCompoundFile(document);
-  return file !== undefined && isLocked(file);
+  if (file === undefined) return undefined;
+  if (rightsEntries.some((name) => file.names.includes(name))) return "document-protected";
+  return isLocked(file) ? "document-locked" : undefined;
 }
 
 /**

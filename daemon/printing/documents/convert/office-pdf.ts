@@ -8,7 +8,7 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type Sandbox, scratchFolder } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
 import { type ConverterLimits, runConverter } from "./converter-program.ts";
-import { diagnoseOfficeFailure, isLockedOffice } from "./office-flaw.ts";
+import { detectOfficeProtection, diagnoseOfficeFailure } from "./office-flaw.ts";
 
 const folder = join(scratchFolder, "office");
 const profile = join(folder, "profile");
@@ -31,7 +31,8 @@ export async function convertOfficeToPdf(
   { maxBytes }: ConverterLimits,
   canRead: (format: DocumentFormat) => boolean,
 ): Promise<Iterable<Uint8Array> | Refusal> {
-  if (isLockedOffice(document)) return refuse("document-locked");
+  const protection = detectOfficeProtection(document);
+  if (protection) return refuse(protection);
   try {
     mkdirSync(join(profile, "user"), { recursive: true });
     writeFileSync(join(profile, "user", "registrymodifications.xcu"), settings);

@@ -37,8 +37,6 @@ export function openWithoutPassword(
     const value = get(key);
     return value instanceof Uint8Array ? value : new Uint8Array(0);
   };
-  // certificate encryption, and the box has no such certificate
-  if (!isName(get("Filter"), "Standard")) return "password";
   const version = readNumber("V", 0);
   const revision = readNumber("R", 0);
   if (version < 1 || version > 5 || version === 3 || revision < 2 || revision > 6) return "unknown";

@@ -14,6 +14,7 @@ import {
   PdfDamage,
   type PdfDict,
   PdfLocked,
+  PdfProtected,
   type PdfRef,
   PdfScanner,
   PdfTooLarge,
@@ -82,6 +83,7 @@ export class PdfFile implements ObjectReader {
     const encrypt = this.resolve(this.xref.trailer.get("Encrypt"));
     this.#decrypt = undefined;
     if (!isDict(encrypt)) return;
+    if (!isName(this.resolve(encrypt.get("Filter")), "Standard")) throw new PdfProtected();
     const ids = this.resolve(this.xref.trailer.get("ID"));
     const id = isArray(ids) && ids[0] instanceof Uint8Array ? ids[0] : new Uint8Array(0);
     const result = openWithoutPassword(encrypt, id, (value) => this.resolve(value));

@@ -28,6 +28,9 @@ export interface ByteSource {
 /** Thrown when the document opens only with a password. */
 export class PdfLocked extends Error {}
 
+/** Thrown when no password opens the document, because it needs a certificate or a rights server. */
+export class PdfProtected extends PdfLocked {}
+
 /** Thrown when the document exceeds limits that no real one reaches, so it is built to exhaust its reader. */
 export class PdfTooLarge extends Error {}
 

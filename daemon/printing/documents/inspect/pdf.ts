@@ -10,9 +10,17 @@ import type { Drawing, PdfEngineName } from "./pdf-engine.ts";
 import { PdfFile } from "./pdf-file.ts";
 import { type PdfPageTree, walkPages } from "./pdf-pages.ts";
 import type { Pdfium } from "./pdf-pdfium.ts";
+import { detectPlaceholder } from "./pdf-placeholder.ts";
 import { drawWithPoppler, type Poppler } from "./pdf-poppler.ts";
 import { buildPdfUpdate } from "./pdf-repair.ts";
-import { PdfContradiction, PdfDamage, PdfEndless, PdfLocked, PdfTooLarge } from "./pdf-syntax.ts";
+import {
+  PdfContradiction,
+  PdfDamage,
+  PdfEndless,
+  PdfLocked,
+  PdfProtected,
+  PdfTooLarge,
+} from "./pdf-syntax.ts";
 
 export interface PdfTools {
   readonly settings: InspectSettings;
@@ -90,6 +98,8 @@ interface ParsedTree {
 function readTree(document: HeldDocument, settings: InspectSettings): ParsedTree | Refusal | undefined {
   try {
     const file = new PdfFile(document);
+    const placeholder = detectPlaceholder(file);
+    if (placeholder) return refuse(placeholder);
     const tree = walkPages(file, settings.maxPages);
     if (isRefusal(tree)) return tree;
     const oversizedIndex = tree.pages.findIndex(
@@ -103,6 +113,7 @@ function readTree(document: HeldDocument, settings: InspectSettings): ParsedTree
       colorCorrections.length > 0 ? buildPdfUpdate(file, [...corrections, ...colorCorrections]) : printUpdate;
     return { tree, printUpdate, colorUpdate };
   } catch (error) {
+    if (error instanceof PdfProtected) return refuse("document-protected");
     if (error instanceof PdfLocked) return refuse("document-password-error");
     if (error instanceof PdfTooLarge) return refuse("document-too-large");
     if (error instanceof PdfContradiction || error instanceof PdfEndless) return refuse("document-damaged");

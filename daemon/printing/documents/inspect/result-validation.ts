@@ -40,11 +40,14 @@ const sides: ReadonlySet<unknown> = new Set<Sides>([
 ]);
 const refusals: ReadonlySet<unknown> = new Set<RefusalCode>([
   "document-damaged",
+  "document-dynamic-form",
   "document-empty",
   "document-font-missing",
   "document-format-not-supported",
   "document-locked",
   "document-password-error",
+  "document-portfolio",
+  "document-protected",
   "document-too-large",
   "document-unreadable",
 ]);

@@ -27,7 +27,12 @@ import { displayName } from "../../../domain/printers/printing.ts";
 import { type Purse, budgetOwnerOf } from "../../../domain/limits/purse.ts";
 import { badInput, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { isUserActive } from "../../../domain/people/user.ts";
-import { hasLevel, senderAddressFrom, senderStepsFrom } from "../../feature-levels.ts";
+import {
+  hasLevel,
+  placeholderProblemsFrom,
+  senderAddressFrom,
+  senderStepsFrom,
+} from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -175,12 +180,25 @@ const uncountableProblems: readonly (RefusalCode | undefined)[] = [
   "document-unreadable",
 ];
 
+const placeholderProblems: readonly (RefusalCode | undefined)[] = [
+  "document-dynamic-form",
+  "document-portfolio",
+  "document-protected",
+];
+
+/** Replaces a problem that not every box of the cluster knows yet by one with the same remedy. */
+const fitProblemToLevel = (view: View, document: JobDocument): JobDocument =>
+  placeholderProblems.includes(document.problem) && !hasLevel(view, placeholderProblemsFrom)
+    ? { ...document, problem: "document-for-program" }
+    : document;
+
 /** Records what inspection found in a job's document, and notifies the owner if it cannot be printed. */
 export function describeDocument(command: Command<"describe-document">, view: View): Job | Refusal {
   const job = view.get(keys.job(command.job));
   if (!job) return notFound;
   if (job.reservation !== undefined) return notPossible;
-  const { facts, problem: found, ...document } = command.document;
+  const inspected = fitProblemToLevel(view, command.document);
+  const { facts, problem: found, ...document } = inspected;
   // A raw queue or a tracked queue is allowed to print a document whose pages cannot be counted. That does
   // not apply to a document that was counted earlier and has since been damaged in the spool.
   const mayPass =
@@ -194,7 +212,7 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
     ...job,
     ...(arrival
       ? { ticket: arrival.ticket, document: { ...document, facts: arrival.facts } }
-      : { document: command.document }),
+      : { document: inspected }),
   });
   view.put(keys.job(job.id), described);
   const problem = arrival ? undefined : found;
