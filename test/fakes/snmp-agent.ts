@@ -47,6 +47,8 @@ export interface FakePrinterMib {
   readonly serial?: string;
   /** A maker's own values, by their OID below `enterprises`. Served only if the agent was started with some. */
   readonly enterprises?: Readonly<Record<string, number | string>>;
+  /** Further numbers of the Printer MIB, by their OID below it. */
+  readonly numbers?: Readonly<Record<string, number>>;
   /** The printer's location, served as SNMP's sysLocation. */
   readonly place?: string;
   /** hrDeviceStatus: 2 running, 3 warning, 5 down. */
@@ -132,6 +134,8 @@ export function mibOf(state: FakePrinterMib): Record<string, MibValue> {
   });
   for (const [oid, value] of Object.entries(state.enterprises ?? {}))
     mib[`1.3.6.1.4.1.${oid}`] = [typeof value === "number" ? "counter" : "string", value];
+  for (const [oid, value] of Object.entries(state.numbers ?? {}))
+    mib[`${printer}.${oid}`] = ["integer", value];
   if (state.serial !== undefined) mib[`${printer}.5.1.1.17.1`] = ["string", state.serial];
   if (state.brotherRecords !== undefined)
     mib[`${brother}.2.3.9.4.2.1.5.5.8.0`] = ["octet", state.brotherRecords];

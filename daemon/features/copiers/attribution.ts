@@ -10,7 +10,7 @@ import { defined } from "../../domain/defined.ts";
 import type { CopierRecord, CounterSnapshot, UnbookedPages } from "./copier-state-file.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
 import { addSides, type MadePages, pagesMadeBetween, type SizeRule } from "./made-pages.ts";
-import { findLayoutByName } from "./makers/registry.ts";
+import { findLayoutByName } from "../../printing/printers/snmp/makers/registry.ts";
 import { extendRunningSessions, filterUnsettledSessions, findSessionForPages } from "./sessions.ts";
 
 /** A reading of a copier's counters, with what is known about that copier. */

@@ -25,8 +25,8 @@ import type { Query } from "../../state/queries.ts";
 import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts, type CopierSessionHandle } from "./copier-controller.ts";
 import { CopierFile } from "./copier-state-file.ts";
-import type { CopierMaker } from "./makers/maker-interface.ts";
-import { findMakerByName } from "./makers/registry.ts";
+import type { CopierMaker } from "../../printing/printers/snmp/makers/maker-interface.ts";
+import { findMakerByName } from "../../printing/printers/snmp/makers/registry.ts";
 import { createCoinBoxMeter } from "./meters/coin-box.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import { withCounterReports } from "./meters/reporting.ts";
@@ -354,8 +354,13 @@ export class Copiers {
 
   #createSnmpMeter(copier: Copier): CopierMeter {
     const { snmp, accounting, box, clock, log } = this.#parts;
+    const { printer, ignoreScans } = copier;
+    const listMedia = (): readonly string[] | undefined => {
+      const capabilities = printer && accounting.query({ name: "printer", printer })?.capabilities;
+      return capabilities?.askedAt ? capabilities.media : undefined;
+    };
     return withCounterReports(
-      createSnmpMeter(copier.address, findMakerByName(copier.profile), snmp, copier.ignoreScans),
+      createSnmpMeter(copier.address, findMakerByName(copier.profile), snmp, { ignoreScans, listMedia }),
       {
         copier,
         accounting,

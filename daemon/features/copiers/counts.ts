@@ -1,20 +1,7 @@
 // A copier's counters, and the difference between two readings of them. Pure.
-import type { CountedSize, CounterFeature } from "../../domain/printers/copier.ts";
-
-/** The basic counters: black copies, colour copies, scanned pages, sent fax pages and received fax pages. */
-export const counterNames = ["copy", "copy-color", "scan", "fax", "fax-in"] as const;
-export type CounterName = (typeof counterNames)[number];
-
-/**
- * The names of a copier's counters for each paper size. `copy`, `copy-color` and `copies` count black, colour
- * and all copies of that size. Those pages are also included in the counters that have no size. The three
- * `machine` counters count the same way, but cover everything that the machine outputs, prints included.
- */
-export type SizeCounter =
-  `${"copy" | "copy-color" | "copies" | "machine-black" | "machine-color" | "machine"}:${CountedSize}`;
-
-/** "machine" counts every printed side, whatever the function or size. */
-export type AnyCounter = CounterName | SizeCounter | "machine";
+import type { AnyCounter } from "../../domain/printers/counter-names.ts";
+import type { RowPapers } from "../../domain/printers/size-rows.ts";
+import type { CounterFeature } from "../../domain/printers/copier.ts";
 
 /** Counter values. A counter that the copier lacks is absent rather than 0. */
 export type Counts = Readonly<Partial<Record<AnyCounter, number>>> & {
@@ -25,6 +12,8 @@ export type Counts = Readonly<Partial<Record<AnyCounter, number>>> & {
   readonly layout?: string;
   /** The serial number of the machine that answered, if it tells one. */
   readonly serial?: string;
+  /** What the rows of several sizes stood for when the counters last moved. */
+  readonly papers?: RowPapers;
 };
 
 /**

@@ -12,7 +12,6 @@ import { Panels } from "./panel/panels.ts";
 
 export type { Copiers } from "./copiers.ts";
 export { handlers } from "./handlers.ts";
-export { readMakerTotals } from "./meters/totals.ts";
 export { counterSupportOf } from "./profiles.ts";
 export { ScanNotices } from "./scan-notices.ts";
 export type { CopiersService } from "./service.ts";

@@ -8,15 +8,10 @@ import {
 import { addToTally, type Tally } from "../../domain/jobs/document.ts";
 import { isLarge } from "../../domain/jobs/paper-size.ts";
 import { compareDevices } from "../../domain/printers/device-identity.ts";
+import { paperOfRow, sizeRows } from "../../domain/printers/size-rows.ts";
 import { sumBy } from "../../domain/sum.ts";
-import {
-  type AnyCounter,
-  type CounterAlarm,
-  type Counts,
-  counterDelta,
-  counterNames,
-  maxPagesBetweenReadings,
-} from "./counts.ts";
+import { type AnyCounter, counterNames } from "../../domain/printers/counter-names.ts";
+import { type CounterAlarm, type Counts, counterDelta, maxPagesBetweenReadings } from "./counts.ts";
 
 /** Numbers of printed page sides, in black and in colour. */
 export interface Sides {
@@ -88,10 +83,13 @@ export function sizeCounterDeltas(before: Counts, after: Counts): readonly SizeD
     ? Math.max(0, moved("machine") - moved("copy") - moved("copy-color"))
     : Number.POSITIVE_INFINITY;
   return countedSizes
-    .map((size) => {
-      const mono = Math.max(0, moved(`copy:${size}`), moved(`machine-black:${size}`) - printed);
-      const color = Math.max(0, moved(`copy-color:${size}`), moved(`machine-color:${size}`) - printed);
-      const all = Math.max(mono + color, moved(`copies:${size}`), moved(`machine:${size}`) - printed);
+    .flatMap((size) =>
+      sizeRows.filter((row) => paperOfRow(row, after.papers) === size).map((row) => ({ size, row })),
+    )
+    .map(({ size, row }) => {
+      const mono = Math.max(0, moved(`copy:${row}`), moved(`machine-black:${row}`) - printed);
+      const color = Math.max(0, moved(`copy-color:${row}`), moved(`machine-color:${row}`) - printed);
+      const all = Math.max(mono + color, moved(`copies:${row}`), moved(`machine:${row}`) - printed);
       return { size, mono, color, either: all - mono - color };
     })
     .filter(({ mono, color, either }) => mono + color + either > 0);

@@ -10,8 +10,12 @@ import {
   type ProfileProof,
 } from "../../domain/printers/copier.ts";
 import { codeMakers, findCodeMaker } from "./codes/registry.ts";
-import type { CounterLayout } from "./makers/maker-interface.ts";
-import { copierMakers, findLayoutByName, findMakerByName } from "./makers/registry.ts";
+import type { CounterLayout } from "../../printing/printers/snmp/makers/maker-interface.ts";
+import {
+  copierMakers,
+  findLayoutByName,
+  findMakerByName,
+} from "../../printing/printers/snmp/makers/registry.ts";
 import { coinBoxWirings } from "./meters/coin-box.ts";
 
 /** The evidence that a way of counting a copier's pages is correct, overall and for each kind of counter. */

@@ -35,7 +35,7 @@ export async function buildMeterReport(
   const counters = ["total", ...detailCounters] as const;
   const today = dayAt(core.clock.now(), core.zone);
   const [lastDay = today] = [period.to, today].sort();
-  const pages = sumBy(lines, ({ clicks }) => clicks?.total ?? 0);
+  const pages = lines.some(({ clicks }) => clicks) ? sumBy(lines, ({ clicks }) => clicks?.total ?? 0) : null;
   return {
     title: say(language, "report.meters"),
     ...period,

@@ -6,7 +6,8 @@ import type { UserId } from "../../../domain/ids.ts";
 import { type LongWork, mapInSteps, sortInSteps } from "../../../domain/long-work.ts";
 import { addUnbookedPages } from "../attribution.ts";
 import type { CopierRecord, UnbookedPages } from "../copier-state-file.ts";
-import { type CounterAlarm, type Counts, counterNames, hasSizeCounters } from "../counts.ts";
+import { counterNames } from "../../../domain/printers/counter-names.ts";
+import { type CounterAlarm, type Counts, hasSizeCounters } from "../counts.ts";
 import { type MadePages, pagesMadeBetween } from "../made-pages.ts";
 import type { CountedCode } from "./counter-export-parser.ts";
 

@@ -2,7 +2,7 @@
 // copier sends one pulse per side.
 import type { IoModule } from "../../../../devices/index.ts";
 import type { CopierFunction } from "../../../domain/printers/copier.ts";
-import type { CounterName } from "../counts.ts";
+import type { CounterName } from "../../../domain/printers/counter-names.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 
 /** Wiring of a copier's interface to the module: which relay opens a function, and which input counts it. */

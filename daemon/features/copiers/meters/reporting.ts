@@ -7,9 +7,9 @@ import { defined } from "../../../domain/defined.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { type Counts, counterFeaturesOf } from "../counts.ts";
-import type { CopierMaker } from "../makers/maker-interface.ts";
-import { findLayoutByName, findMakerByName } from "../makers/registry.ts";
-import { standardMaker } from "../makers/standard.ts";
+import type { CopierMaker } from "../../../printing/printers/snmp/makers/maker-interface.ts";
+import { findLayoutByName, findMakerByName } from "../../../printing/printers/snmp/makers/registry.ts";
+import { standardMaker } from "../../../printing/printers/snmp/makers/standard.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 
 interface ReportingParts extends Pick<Core, "clock" | "log"> {

@@ -1,19 +1,29 @@
 // Reads a copier's counters over SNMP using its manufacturer's profile, and detects which profile fits a
 // machine.
 import { defined } from "../../../domain/defined.ts";
+import type { SizedKind } from "../../../domain/printers/counter-names.ts";
 import { toIdentifier } from "../../../domain/printers/device-identity.ts";
-import { sumAll } from "../../../domain/sum.ts";
+import { sizeRows } from "../../../domain/printers/size-rows.ts";
 import type { SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
+import {
+  readMachineCounters,
+  readReportedMaker,
+  readRowPapers,
+} from "../../../printing/printers/snmp/machine-counters.ts";
 import { decodeText, mibColumns, type PrinterState, readState } from "../../../printing/printers/snmp/mib.ts";
 import { printerFault } from "../../../runtime/faults.ts";
 import { areCountsEqual, type Counts } from "../counts.ts";
-import type { CopierMaker, CounterLayout, MakerCounter } from "../makers/maker-interface.ts";
-import { copierMakers, findMakerByObjectId } from "../makers/registry.ts";
-import { standardMaker } from "../makers/standard.ts";
-import { type AgentReader, CopierAgent } from "./agent.ts";
+import type { CopierMaker, CounterLayout } from "../../../printing/printers/snmp/makers/maker-interface.ts";
+import { copierMakers } from "../../../printing/printers/snmp/makers/registry.ts";
+import { standardMaker } from "../../../printing/printers/snmp/makers/standard.ts";
+import { type AgentReader, CounterAgent } from "../../../printing/printers/snmp/counter-agent.ts";
 import type { CopierMeter } from "./meter-interface.ts";
 
-const objectId = "1.3.6.1.2.1.1.2";
+interface MeterOptions {
+  readonly ignoreScans?: boolean | undefined;
+  /** The papers that the same machine offers as a printer. */
+  readonly listMedia?: () => readonly string[] | undefined;
+}
 
 /**
  * Creates the object that reads the counters of the copier at an address over SNMP. A reading fails if the
@@ -23,23 +33,27 @@ export function createSnmpMeter(
   address: string,
   maker: CopierMaker,
   context: SnmpDeps,
-  ignoreScans = false,
+  { ignoreScans, listMedia }: MeterOptions = {},
 ): CopierMeter {
-  const agent = new CopierAgent(address, context);
+  const agent = new CounterAgent(address, context);
   let current: CounterLayout | undefined;
   let status: PrinterState | undefined;
-  let last: { readonly counts: Counts; readonly serial: string | undefined } | undefined;
+  let last: { readonly counts: Counts; readonly machine: Pick<Counts, "serial" | "papers"> } | undefined;
   const read = async (reader: AgentReader): Promise<Counts> => {
     for (const layout of current ? [current] : maker.layouts) {
-      const counts = await readLayout(reader, layout);
+      const counts = await readLayout(reader, maker, layout);
       if (!counts) continue;
       current = layout;
       // A failure to read the status must not discard the counters.
       status = await readStatus(reader).catch(() => undefined);
-      // Another machine at this address would show other counters.
-      if (!areCountsEqual(counts, last?.counts)) last = { counts, serial: await readSerial(reader) };
+      // Another machine at this address would show other counters, and other paper matters only once it is used.
+      if (!areCountsEqual(counts, last?.counts)) {
+        const serial = await readSerial(reader);
+        const papers = await readRowPapers(reader, counts, listMedia?.());
+        last = { counts, machine: defined({ serial, papers }) };
+      }
       const { scan: _ignored, ...withoutScans } = counts;
-      return { ...(ignoreScans ? withoutScans : counts), ...defined({ serial: last?.serial }) };
+      return { ...(ignoreScans ? withoutScans : counts), ...last?.machine };
     }
     agent.clearCache();
     throw printerFault(`no counters of ${maker.title} at ${address}`, "later");
@@ -63,7 +77,7 @@ export function createSnmpMeter(
 }
 
 async function readSerial(reader: AgentReader): Promise<string | undefined> {
-  const [serial] = await reader.values(mibColumns.serial.map((column) => `${column}.1`));
+  const [serial] = await reader.line.values(mibColumns.serial.map((column) => `${column}.1`));
   return toIdentifier(decodeText(serial, 64));
 }
 
@@ -72,7 +86,7 @@ async function readStatus(reader: AgentReader): Promise<PrinterState | undefined
   const [, , printerStatus] = mibColumns.state;
   const [index] = (await reader.rows([printerStatus])).keys();
   if (index === undefined) return undefined;
-  const row = await reader.values(mibColumns.state.map((column) => `${column}.${index}`));
+  const row = await reader.line.values(mibColumns.state.map((column) => `${column}.${index}`));
   return readState(new Map([[index, row]]));
 }
 
@@ -83,15 +97,10 @@ async function readStatus(reader: AgentReader): Promise<PrinterState | undefined
  * separately are tried first, and those with only totals last.
  */
 export const proposeMaker = (address: string, context: SnmpDeps, signal: AbortSignal): Promise<CopierMaker> =>
-  new CopierAgent(address, context).look(signal, findMaker);
-
-export async function readReportedMaker(reader: AgentReader): Promise<CopierMaker> {
-  const [id] = [...(await reader.rows([objectId])).values()].flat();
-  return findMakerByObjectId(typeof id === "string" ? id : "");
-}
+  new CounterAgent(address, context).look(signal, findMaker);
 
 async function findMaker(reader: AgentReader): Promise<CopierMaker> {
-  const reportedMaker = await readReportedMaker(reader);
+  const reportedMaker = await readReportedMaker(reader.line);
   const layoutsOf = (maker: CopierMaker, areTotals: boolean) =>
     maker.layouts
       .filter(({ countsPrints = false }) => countsPrints === areTotals)
@@ -100,7 +109,7 @@ async function findMaker(reader: AgentReader): Promise<CopierMaker> {
     ...[...new Set([reportedMaker, ...copierMakers])].flatMap((maker) => layoutsOf(maker, false)),
     ...[reportedMaker, standardMaker].flatMap((maker) => layoutsOf(maker, true)),
   ];
-  for (const { maker, layout } of candidates) if (await readLayout(reader, layout)) return maker;
+  for (const { maker, layout } of candidates) if (await readLayout(reader, maker, layout)) return maker;
   return reportedMaker;
 }
 
@@ -108,26 +117,38 @@ async function findMaker(reader: AgentReader): Promise<CopierMaker> {
  * Reads a copier's counters, assuming one arrangement of SNMP counters. Returns undefined if the machine does
  * not have that arrangement.
  */
-async function readLayout(reader: AgentReader, layout: CounterLayout): Promise<Counts | undefined> {
+async function readLayout(
+  reader: AgentReader,
+  maker: CopierMaker,
+  layout: CounterLayout,
+): Promise<Counts | undefined> {
   const oids = await layout.locate(reader);
   if (!oids.copy && !oids.copies) return undefined;
-  const { copies, ...counts } = await sumCounters<MakerCounter>(reader, oids);
+  const {
+    copies,
+    total: _total,
+    black: _black,
+    color: _color,
+    ...counts
+  } = await readMachineCounters(reader, maker, oids);
   const copy =
     counts.copy ?? (copies === undefined ? undefined : Math.max(0, copies - (counts["copy-color"] ?? 0)));
-  return copy === undefined ? undefined : { ...counts, copy, layout: layout.name };
+  if (copy === undefined) return undefined;
+  // Prints move the whole machine's counters too, so these are followed only where copies need them.
+  const isNeeded = needsMachineSizes(counts, layout);
+  const followed = Object.entries(counts).filter(([name]) => isNeeded || !name.startsWith("machine"));
+  return { ...Object.fromEntries(followed), copy, layout: layout.name };
 }
 
-/** Adds up the OIDs of each counter. A counter is absent if none of them responds, and 0 if it has none. */
-export async function sumCounters<Name extends string>(
-  reader: AgentReader,
-  oids: Readonly<Partial<Record<Name, readonly string[] | undefined>>>,
-): Promise<Partial<Record<Name, number>>> {
-  const places = Object.entries(oids) as [Name, readonly string[] | undefined][];
-  const values = await reader.counters([...new Set(places.flatMap(([, instances = []]) => instances))]);
-  const sums: Partial<Record<Name, number>> = {};
-  for (const [counter, instances] of places) {
-    const answers = instances?.flatMap((instance) => values.get(instance) ?? []) ?? [];
-    if (answers.length > 0 || instances?.length === 0) sums[counter] = sumAll(answers);
-  }
-  return sums;
+/** Whether the counters of the whole machine tell a size that those of the copies do not. */
+function needsMachineSizes(counts: Counts, { countsSizesInSheets }: CounterLayout): boolean {
+  if (counts.machine === undefined) return false;
+  return sizeRows.some((row) => {
+    const has = (kind: SizedKind): boolean => counts[`${kind}:${row}`] !== undefined;
+    const lacks = (kind: SizedKind): boolean => countsSizesInSheets || !(has(kind) || has("copies"));
+    return (
+      ((has("machine") || has("machine-black")) && lacks("copy")) ||
+      (has("machine-color") && lacks("copy-color"))
+    );
+  });
 }

@@ -1,4 +1,5 @@
 // Interprets table rows of the Printer MIB (RFC 3805) and the Host Resources MIB (RFC 2790). Pure.
+import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
 import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
 import type { Supply } from "../../../domain/printers/printer-supply.ts";
 import type { LifeCount } from "../../../domain/printers/printing.ts";
@@ -33,6 +34,10 @@ export const mibColumns = {
   colorants: [`${colorants}.4`],
   /** prtInputTable: CapacityUnit, MaxCapacity, CurrentLevel, Name, Description */
   trays: [8, 9, 10, 13, 18].map((column) => `1.3.6.1.2.1.43.8.2.1.${column}`),
+  /** prtInputTable: DimUnit, and the declared length and width of each tray's paper. */
+  loadedPapers: [3, 4, 5].map((column) => `1.3.6.1.2.1.43.8.2.1.${column}`),
+  /** prtMediaPathTable: MediaSizeUnit, and the greatest length and width of each path. */
+  largestPapers: [3, 5, 6].map((column) => `1.3.6.1.2.1.43.13.4.1.${column}`),
   /** The prtAlertTable columns SeverityLevel, Code and Description. */
   alerts: [2, 7, 8].map((column) => `${alerts}.${column}`),
 } as const;
@@ -139,6 +144,25 @@ export const readTrays = (rows: SnmpRows): PaperLevel[] =>
         unit: typeof unit === "number" ? capacityUnits[unit] : undefined,
       })),
   );
+
+/** The values of PrtMediaUnitTC: ten-thousandths of an inch, and micrometres. */
+const pointsPerUnit: Readonly<Record<number, number>> = { 3: 72 / 10_000, 4: 72 / 25_400 };
+
+/** Reads rows of a unit and two lengths. A negative length means that it is unknown or has no limit. */
+export const readPaperSizes = (rows: SnmpRows): PaperSize[] =>
+  [...rows.values()].flatMap(([unit, length, width]): PaperSize[] => {
+    const points = typeof unit === "number" ? pointsPerUnit[unit] : undefined;
+    if (points === undefined || typeof length !== "number" || typeof width !== "number") return [];
+    return length > 0 && width > 0
+      ? [[Math.min(width, length) * points, Math.max(width, length) * points]]
+      : [];
+  });
+
+const colorWords = /colou?r|couleur|trichrom|farb|kleur|\bcmy|\bcl-?\d|cyan|magenta|yellow|jaune|gelb/i;
+
+/** Whether a supply or a colorant is named as one of colour, such as "tri-color ink" or Canon's "CL-546". */
+export const namesColor = (rows: SnmpRows): boolean =>
+  [...rows.values()].flat().some((cell) => colorWords.test(decodeText(cell, 255)));
 
 /** The supported values of prtMarkerCounterUnit. The others count ink dots, lines or hours. */
 const counterUnits: Readonly<Record<number, LifeCount["unit"]>> = { 7: "impressions", 8: "sheets" };

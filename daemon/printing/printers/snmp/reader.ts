@@ -5,15 +5,16 @@ import { type DeviceIdentity, toIdentifier } from "../../../domain/printers/devi
 import type { PaperLevel } from "../../../domain/printers/paper-level.ts";
 import type { Supply } from "../../../domain/printers/printer-supply.ts";
 import type { LifeCount } from "../../../domain/printers/printing.ts";
-import { sumBy } from "../../../domain/sum.ts";
 import { isFault } from "../../../runtime/faults.ts";
 import { hasKnownLevel, maxTrays } from "../drivers/paper-level.ts";
-import { maxSupplies, namedColors } from "../drivers/supply.ts";
+import { maxSupplies } from "../drivers/supply.ts";
 import { brotherMaintenanceOid, lacksTonerLevel, readBrotherLevels, withTonerLevels } from "./brother.ts";
 import type { SnmpConnection } from "./connection.ts";
+import { readColorSides } from "./machine-counters.ts";
 import {
   decodeText,
   mibColumns,
+  namesColor,
   type PrinterState,
   readAlerts,
   readLifeCount,
@@ -51,12 +52,9 @@ export const readCounters = async (line: SnmpConnection): Promise<LifeCount | un
 /** Reads the lifetime page count, with the colour count if the printer's maker has a known counter for it. */
 async function readCountWithColor(line: SnmpConnection): Promise<LifeCount | undefined> {
   const count = await readCounters(line);
-  const [maker] = count ? [...(await line.rows(mibColumns.maker, 1)).values()].flat() : [];
-  const profile = typeof maker === "string" ? profileOf(maker) : undefined;
-  if (count === undefined || profile === undefined) return count;
-  const colors = await line.values(profile.color);
-  const color = sumBy(colors, (each) => (typeof each === "number" && each >= 0 ? each : Number.NaN));
-  return Number.isSafeInteger(color) && color <= count.count ? { ...count, color } : count;
+  if (count === undefined) return undefined;
+  const color = await readColorSides(line);
+  return color !== undefined && color <= count.count ? { ...count, color } : count;
 }
 
 /** Reads a printer's state, with its lifetime page count if it has one. */
@@ -140,18 +138,17 @@ export async function readInventory(line: SnmpConnection): Promise<SnmpInventory
   const [serial] = [...(await line.rows(mibColumns.serial, 1)).values()].flat();
   const state = readState(await line.rows(mibColumns.state, maxDeviceRows));
   const inks = [...(await line.rows(mibColumns.inks, maxMarkers)).values()].flat();
-  const supplies = readSupplies(
-    await line.rows(mibColumns.supplies, maxSupplies),
-    await line.rows(mibColumns.colorants, maxColorants),
-  );
-  const hasColor = supplies.some(({ colors }) => colors.some((color) => color !== namedColors["black"]));
+  const supplies = await line.rows(mibColumns.supplies, maxSupplies);
+  const colorants = await line.rows(mibColumns.colorants, maxColorants);
+  // An HP ENVY 6000 tells one colorant, and lists a three-colour cartridge.
+  const hasColor = namesColor(supplies) || namesColor(colorants);
   return {
     ...defined({
       count,
       serial: decodeText(serial, 64).trim() || undefined,
       model: state?.model || undefined,
     }),
-    supplies: await withBrotherLevels(line, supplies),
+    supplies: await withBrotherLevels(line, readSupplies(supplies, colorants)),
     isBlackOnly: inks.length === 1 && inks[0] === 1 && !hasColor,
   };
 }
@@ -164,33 +161,3 @@ async function withBrotherLevels(
   const toner = readBrotherLevels((await line.values([brotherMaintenanceOid]))[0]);
   return toner.size > 0 ? withTonerLevels(supplies, toner) : supplies;
 }
-
-interface VendorProfile {
-  readonly maker: string;
-  /** The prefix of sysObjectID that identifies the maker. */
-  readonly fits: string;
-  /** OIDs whose values add up to the number of colour impressions. */
-  readonly color: readonly string[];
-}
-
-const enterprises = "1.3.6.1.4.1";
-
-/**
- * Each maker's own counters of colour pages, which the Printer MIB lacks. For other makers only the total is
- * counted.
- */
-const profiles: readonly VendorProfile[] = [
-  // HP-LASERJET-COMMON-MIB, total-color-page-count
-  { maker: "HP", fits: `${enterprises}.11.2.3.9`, color: [`${enterprises}.11.2.3.9.4.2.1.4.1.2.7.0`] },
-  // The OIDs of two counters that are added up: colour copies and colour prints.
-  {
-    maker: "Konica Minolta",
-    fits: `${enterprises}.18334.1.1.1.2`,
-    color: [1, 2].map((job) => `${enterprises}.18334.1.1.1.5.7.2.2.1.5.2.${job}`),
-  },
-  // XEROX-HOST-RESOURCES-EXT-MIB, color impressions
-  { maker: "Xerox", fits: `${enterprises}.253.8`, color: [`${enterprises}.253.8.53.13.2.1.6.1.20.33`] },
-];
-
-const profileOf = (objectId: string): VendorProfile | undefined =>
-  profiles.find(({ fits }) => `${objectId}.`.startsWith(`${fits}.`));

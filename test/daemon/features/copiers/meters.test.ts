@@ -11,7 +11,10 @@ import {
   pagesMadeBetween,
   tallySides,
 } from "../../../../daemon/features/copiers/made-pages.ts";
-import { findLayoutByName, findMakerByName } from "../../../../daemon/features/copiers/makers/registry.ts";
+import {
+  findLayoutByName,
+  findMakerByName,
+} from "../../../../daemon/printing/printers/snmp/makers/registry.ts";
 import { createCoinBoxMeter } from "../../../../daemon/features/copiers/meters/coin-box.ts";
 import { createSnmpMeter, proposeMaker } from "../../../../daemon/features/copiers/meters/snmp.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";

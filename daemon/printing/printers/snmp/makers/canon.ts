@@ -6,6 +6,8 @@ import { selectRowsByName } from "./tables.ts";
 const allCounters = `${enterprisesOid}.1602.1.11.1.4.1.4`;
 const panelCounters = `${enterprisesOid}.1602.1.11.1.3.1.4`;
 const namedCounters = `${enterprisesOid}.1602.1.11.2.1.1`;
+const largeBlackName = /^total\(black\/large\)$/;
+const largeColorName = /^total\(fullcolou?r\+singlecolou?r\/large\)$/;
 
 const createNumberedLayout = (name: string, table: string): CounterLayout => ({
   name,
@@ -21,9 +23,9 @@ const createNumberedLayout = (name: string, table: string): CounterLayout => ({
     copies: [`${table}.201`],
     // Counter 232 is the sum of 229 (large) and 230 (small).
     "copy-color": (await source.has([`${table}.232`])) ? [`${table}.232`] : [`${table}.229`, `${table}.230`],
-    "copies:a3": [`${table}.203`],
-    "copy:a3": [`${table}.227`],
-    "copy-color:a3": [`${table}.229`],
+    "copies:oversize": [`${table}.203`],
+    "copy:oversize": [`${table}.227`],
+    "copy-color:oversize": [`${table}.229`],
     scan: [`${table}.501`],
     "fax-in": [`${table}.701`],
   }),
@@ -47,10 +49,8 @@ const namedLayout: CounterLayout = {
       "copy-color":
         select(/^copy\(fullcolou?r\+singlecolou?r\/?1\)$/) ??
         select(/^copy\(fullcolou?r\+singlecolou?r\/(large|small)\)$/),
-      "copy:a3": select(/^copy\(black\/large\)$/),
-      "copy-color:a3": select(/^copy\(fullcolou?r\+singlecolou?r\/large\)$/),
-      machine: select(/^total1$/),
-      "machine-black:a3": select(/^total\(black\/large\)$/),
+      "copy:oversize": select(/^copy\(black\/large\)$/),
+      "copy-color:oversize": select(/^copy\(fullcolou?r\+singlecolou?r\/large\)$/),
       scan: select(/^scan\(total1\)$/),
       "fax-in": select(/^received?print\(total1\)$/),
     };
@@ -72,8 +72,8 @@ const totalsLayout: CounterLayout = {
     return {
       copy: black,
       "copy-color": [`${panelCounters}.122`, `${panelCounters}.123`],
-      "copy:a3": [`${panelCounters}.112`],
-      "copy-color:a3": [`${panelCounters}.122`],
+      "copy:oversize": [`${panelCounters}.112`],
+      "copy-color:oversize": [`${panelCounters}.122`],
     };
   },
 };
@@ -89,7 +89,9 @@ export const canon: CopierMaker = {
     namedLayout,
     totalsLayout,
   ],
-  totals: async (source) => {
+  locateMachine: async (source) => {
+    const selectNamed = async (pattern: RegExp) =>
+      selectRowsByName(await source.rows([`${namedCounters}.2`]), `${namedCounters}.3`, pattern);
     for (const table of [allCounters, panelCounters]) {
       const select = async (...numbers: number[]) => {
         const instances = numbers.map((number) => `${table}.${number}`);
@@ -98,22 +100,23 @@ export const canon: CopierMaker = {
       // 112 and 113 are black on large and small paper, 122 and 123 colour. 101 and 108 count large paper once.
       const total = await select(101);
       const black = (await select(108)) ?? (await select(112, 113));
+      // A model may show only its total on the panel, and keep its sizes among the named counters.
       if (total || black)
         return {
           total,
+          machine: total ?? (await select(112, 113, 122, 123)),
           black,
           color: await select(122, 123),
-          blackLarge: [`${table}.112`],
-          colorLarge: [`${table}.122`],
+          "machine-black:oversize": (await select(112)) ?? (await selectNamed(largeBlackName)),
+          "machine-color:oversize": (await select(122)) ?? (await selectNamed(largeColorName)),
         };
     }
-    const rows = await source.rows([`${namedCounters}.2`]);
-    const select = (pattern: RegExp) => selectRowsByName(rows, `${namedCounters}.3`, pattern);
     return {
-      total: select(/^total1$/),
-      black: select(/^total\(black1\)$/) ?? select(/^total\(black\/(large|small)\)$/),
-      blackLarge: select(/^total\(black\/large\)$/),
-      colorLarge: select(/^total\(fullcolou?r\+singlecolou?r\/large\)$/),
+      total: await selectNamed(/^total1$/),
+      black:
+        (await selectNamed(/^total\(black1\)$/)) ?? (await selectNamed(/^total\(black\/(large|small)\)$/)),
+      "machine-black:oversize": await selectNamed(largeBlackName),
+      "machine-color:oversize": await selectNamed(largeColorName),
     };
   },
 };

@@ -39,5 +39,8 @@ export const sharp: CopierMaker = {
   objects: `${enterprisesOid}.2385`,
   lateMs: 8_000,
   layouts: [layout],
-  totals: () => ({ black: [`${values}.5.4.61`], color: [63, 64, 80].map((kind) => `${values}.5.4.${kind}`) }),
+  locateMachine: () => ({
+    black: [`${values}.5.4.61`],
+    color: [63, 64, 80].map((kind) => `${values}.5.4.${kind}`),
+  }),
 };

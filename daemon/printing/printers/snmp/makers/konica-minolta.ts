@@ -17,8 +17,8 @@ const layout: CounterLayout = {
   locate: () => ({
     copy: [`${allSizes}.1.1`],
     "copy-color": colors.map((color) => `${allSizes}.${color}.1`),
-    "copy:a3": [`${largeSize}.1.1`],
-    "copy-color:a3": colors.map((color) => `${largeSize}.${color}.1`),
+    "copy:oversize": [`${largeSize}.1.1`],
+    "copy-color:oversize": colors.map((color) => `${largeSize}.${color}.1`),
     scan: [`${counters}.1.5.0`],
   }),
 };
@@ -30,14 +30,14 @@ export const konicaMinolta: CopierMaker = {
   objects: `${enterprisesOid}.18334`,
   lateMs: 5_000,
   layouts: [layout],
-  totals: () => {
+  locateMachine: () => {
     const copiesAndPrints = (column: string, rows: readonly number[]) =>
       rows.flatMap((row) => [`${column}.${row}.1`, `${column}.${row}.2`]);
     return {
       black: copiesAndPrints(allSizes, [1]),
       color: copiesAndPrints(allSizes, colors),
-      blackLarge: copiesAndPrints(largeSize, [1]),
-      colorLarge: copiesAndPrints(largeSize, colors),
+      "machine-black:oversize": copiesAndPrints(largeSize, [1]),
+      "machine-color:oversize": copiesAndPrints(largeSize, colors),
     };
   },
 };

@@ -1,7 +1,8 @@
 // SNMP counters of Samsung copiers: scmHrDevCountTable has one row per job kind, paper size, side and colour.
-import { type CountedSize, countedSizes } from "../../../domain/printers/copier.ts";
-import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
-import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
+
+import type { SizeRow } from "../../../../domain/printers/size-rows.ts";
+import type { SnmpValue } from "../ber.ts";
+import type { SnmpRows } from "../codec.ts";
 import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
 import { selectRows } from "./tables.ts";
 
@@ -11,14 +12,14 @@ const sheetsUnit = 8;
 /** The colour codes for full colour and single colour. */
 const colors: readonly SnmpValue[] = [1, 2];
 
-const paperNumbers: Readonly<Record<CountedSize, readonly SnmpValue[]>> = {
+const paperNumbers: Readonly<Partial<Record<SizeRow, readonly SnmpValue[]>>> = {
   large: [21, 31],
-  a3: [2, 20],
+  oversize: [2],
+  a3: [20],
   ledger: [19],
   legal: [4],
   letter: [3, 25],
   a5: [16, 28],
-  other: [],
 };
 
 export const samsungLayout: CounterLayout = {
@@ -50,9 +51,9 @@ export const samsungLayout: CounterLayout = {
         `${table}.7`,
         ([, paper, , color]) => colors.includes(color) === isColor && (papers?.includes(paper) ?? true),
       );
-    const sizes = countedSizes.flatMap((size) => [
-      [`copy:${size}`, copies(false, paperNumbers[size])],
-      [`copy-color:${size}`, copies(true, paperNumbers[size])],
+    const sizes = Object.entries(paperNumbers).flatMap(([size, numbers]) => [
+      [`copy:${size}`, copies(false, numbers)],
+      [`copy-color:${size}`, copies(true, numbers)],
     ]);
     return {
       copy: copies(false),

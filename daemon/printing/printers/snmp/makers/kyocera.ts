@@ -1,7 +1,7 @@
 // SNMP counters of Kyocera TASKalfa and ECOSYS models: by function, colour and paper size. Monochrome models
 // have only a total per function.
-import { countedSizes } from "../../../domain/printers/copier.ts";
-import { mibColumns } from "../../../printing/printers/snmp/mib.ts";
+
+import { mibColumns } from "../mib.ts";
 import {
   type CopierMaker,
   type CounterLayout,
@@ -9,11 +9,13 @@ import {
   type CounterSource,
   enterprisesOid,
 } from "./maker-interface.ts";
-import { isDoubleSize, parsePaperSizeName, selectRows } from "./tables.ts";
+import { selectRows, selectSizes } from "./tables.ts";
 
 const counters = `${enterprisesOid}.1347.42.3.1`;
 const paperTable = `${enterprisesOid}.1347.42.2.1.1.1`;
 const paperNames = `${paperTable}.2.1`;
+/** The sides of all functions by paper. A TASKalfa 6052ci counts sizes only here. */
+const sides = { all: `${paperTable}.6.1`, black: `${paperTable}.7.1`, fullColor: `${paperTable}.8.1` };
 
 /**
  * OID prefix of the copy counters by size; append the size's index. `color` is 1 for any, 2 black, 3 full
@@ -23,15 +25,6 @@ const bySize = (color: number): string => `${counters}.6.1.${color}.2`;
 
 async function locateAllButCopies(source: CounterSource): Promise<CounterOids> {
   const papers = await source.rows([paperNames]);
-  const sizes = countedSizes.flatMap((size) => {
-    const instances = (color: number) =>
-      selectRows(papers, bySize(color), ([name]) => parsePaperSizeName(name) === size);
-    return [
-      [`copies:${size}`, instances(1)],
-      [`copy:${size}`, instances(2)],
-      [`copy-color:${size}`, instances(3)?.concat(instances(4) ?? [])],
-    ];
-  });
   return {
     // Single colour plus full colour. ECOSYS models count all colour copies in the first.
     "copy-color": [`${counters}.2.1.1.2.2`, `${counters}.2.1.1.2.3`],
@@ -39,7 +32,30 @@ async function locateAllButCopies(source: CounterSource): Promise<CounterOids> {
     scan: [`${counters}.4.1.1.1`],
     fax: [`${counters}.3.1.1.4`],
     "fax-in": [`${counters}.1.1.1.4`],
-    ...Object.fromEntries(sizes),
+    ...selectSizes(papers, { copies: [bySize(1)], copy: [bySize(2)], "copy-color": [bySize(3), bySize(4)] }),
+  };
+}
+
+async function locateMachine(source: CounterSource): Promise<CounterOids> {
+  const papers = await source.rows([paperNames]);
+  const ofAllPapers = (column: string) => selectRows(papers, column, () => true);
+  const machine = ofAllPapers(sides.all);
+  const [inks] = [...(await source.rows(mibColumns.inks)).values()].flat();
+  if (inks === 1)
+    return { machine, black: machine, ...selectSizes(papers, { "machine-black": [sides.all] }) };
+  // The functions are 1 for prints, 2 for copies and 4 for faxes.
+  const ofAllFunctions = (color: number) => [1, 2, 4].map((kind) => `${counters}.2.1.1.${kind}.${color}`);
+  const hasFunctions =
+    (await source.has([`${counters}.2.1.1.1.1`])) || (await source.has([`${counters}.2.1.1.2.1`]));
+  return {
+    machine,
+    black: hasFunctions ? ofAllFunctions(1) : ofAllPapers(sides.black),
+    color: hasFunctions ? [2, 3].flatMap(ofAllFunctions) : ofAllPapers(sides.fullColor),
+    ...selectSizes(papers, {
+      machine: [sides.all],
+      "machine-black": [sides.black],
+      "machine-color": [sides.fullColor],
+    }),
   };
 }
 
@@ -79,21 +95,5 @@ export const kyocera: CopierMaker = {
   objects: `${enterprisesOid}.1347`,
   lateMs: 5_000,
   layouts: [byColor, blackOnly],
-  totals: async (source) => {
-    const papers = await source.rows([paperNames]);
-    // The columns of the papers are 6 for all sides, 7 for black and 8 for full colour.
-    const large = (column: number) =>
-      selectRows(papers, `${paperTable}.${column}.1`, ([name]) => isDoubleSize(name));
-    const [inks] = [...(await source.rows(mibColumns.inks)).values()].flat();
-    if (inks === 1)
-      return { black: selectRows(papers, `${paperTable}.6.1`, () => true), blackLarge: large(6) };
-    // The functions are 1 for prints, 2 for copies and 4 for faxes.
-    const ofAllFunctions = (color: number) => [1, 2, 4].map((kind) => `${counters}.2.1.1.${kind}.${color}`);
-    return {
-      black: ofAllFunctions(1),
-      color: [2, 3].flatMap(ofAllFunctions),
-      blackLarge: large(7),
-      colorLarge: large(8),
-    };
-  },
+  locateMachine,
 };

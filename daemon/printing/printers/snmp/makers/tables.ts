@@ -1,7 +1,10 @@
 // Finds counters in tables whose rows differ by model.
-import type { CountedSize } from "../../../domain/printers/copier.ts";
-import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
-import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
+
+import type { SizedKind } from "../../../../domain/printers/counter-names.ts";
+import type { SizeRow } from "../../../../domain/printers/size-rows.ts";
+import type { SnmpValue } from "../ber.ts";
+import type { SnmpRows } from "../codec.ts";
+import type { CounterOids } from "./maker-interface.ts";
 
 const decoder = new TextDecoder();
 
@@ -56,7 +59,10 @@ export function selectRowsByType(
   return instances.length === 0 ? undefined : instances;
 }
 
-const sizeNames: readonly (readonly [CountedSize, RegExp])[] = [
+const sizeNames: readonly (readonly [SizeRow, RegExp])[] = [
+  ["a3/ledger", /^(a3\/(ledger|tabloid|11x17)|ledger\/a3)/],
+  ["b4/legal", /^(b4\/legal|legal\/b4)/],
+  ["a4/letter", /^(a4\/letter|letter\/a4)/],
   ["large", /^(b4|sra3|a3\+|a3wide|12x18|banner)/],
   ["a3", /^a3/],
   ["ledger", /^(ledger|tabloid|11x17|usb$)/],
@@ -65,13 +71,25 @@ const sizeNames: readonly (readonly [CountedSize, RegExp])[] = [
   ["a5", /^a5/],
 ];
 
-/** Maps a paper name to its size class. Returns undefined for A4 or an empty name. */
-export function parsePaperSizeName(value: SnmpValue): CountedSize | undefined {
+/** Returns undefined for A4 or an empty name. */
+function parseSizeRow(value: SnmpValue): SizeRow | undefined {
   const name = normalizeCounterName(value);
-  if (name === "" || name.startsWith("a4")) return undefined;
-  return sizeNames.find(([, pattern]) => pattern.test(name))?.[0] ?? "other";
+  const [row] = sizeNames.find(([, pattern]) => pattern.test(name)) ?? [];
+  return row ?? (name === "" || name.startsWith("a4") ? undefined : "other");
 }
 
-/** Whether a paper name is A3 or ledger, which leases bill apart. */
-export const isDoubleSize = (name: SnmpValue): boolean =>
-  ["a3", "ledger"].includes(parsePaperSizeName(name) ?? "");
+/** Finds counters by size in a table of named papers. `columns` lists those that add up to each counter. */
+export function selectSizes(
+  papers: SnmpRows,
+  columns: Readonly<Partial<Record<SizedKind, readonly string[]>>>,
+): CounterOids {
+  const groups = [...Map.groupBy(papers, ([, [name]]) => parseSizeRow(name))].filter(([size]) => size);
+  return Object.fromEntries(
+    Object.entries(columns).flatMap(([kind, parts]) =>
+      groups.map(([size, rows]) => [
+        `${kind}:${size}`,
+        parts.flatMap((column) => rows.map(([index]) => `${column}.${index}`)),
+      ]),
+    ),
+  );
+}

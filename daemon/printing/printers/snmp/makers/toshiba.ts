@@ -33,8 +33,8 @@ const layout: CounterLayout = {
   locate: () => ({
     copy: instances(columns.copies, black),
     "copy-color": instances(columns.copies, colors),
-    "copy:a3": instances(columns.largeCopies, black),
-    "copy-color:a3": instances(columns.largeCopies, colors),
+    "copy:oversize": instances(columns.largeCopies, black),
+    "copy-color:oversize": instances(columns.largeCopies, colors),
     scan: instances(columns.networkScans, [...black, ...colors]),
     fax: instances(columns.faxScans, black),
     "fax-in": instances(columns.faxesPrinted, black),
@@ -48,10 +48,11 @@ export const toshiba: CopierMaker = {
   objects: `${enterprisesOid}.1129`,
   lateMs: 8_000,
   layouts: [layout],
-  totals: () => ({
+  locateMachine: () => ({
+    machine: instances(columns.all, [...black, ...colors]),
     black: instances(columns.all, black),
     color: instances(columns.all, colors),
-    blackLarge: instances(columns.allLarge, black),
-    colorLarge: instances(columns.allLarge, colors),
+    "machine-black:oversize": instances(columns.allLarge, black),
+    "machine-color:oversize": instances(columns.allLarge, colors),
   }),
 };

@@ -1,10 +1,10 @@
-// Queries a copier's SNMP agent for tables and values, in batches small enough for weak agents, and caches
+// Queries a machine's SNMP agent for tables and values, in batches small enough for weak agents, and caches
 // the tables.
-import type { SnmpValue } from "../../../printing/printers/snmp/ber.ts";
-import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
-import { SnmpConnection, type SnmpDeps } from "../../../printing/printers/snmp/connection.ts";
+import type { SnmpValue } from "./ber.ts";
+import type { SnmpRows } from "./codec.ts";
+import { SnmpConnection, type SnmpDeps } from "./connection.ts";
 import { printerFault } from "../../../runtime/faults.ts";
-import type { CounterSource } from "../makers/maker-interface.ts";
+import type { CounterSource } from "./makers/maker-interface.ts";
 
 /**
  * SNMP tables are fetched and cached this many rows at a time. If a table is too long to fetch during one
@@ -23,12 +23,10 @@ interface PartialTable {
 
 /** The SNMP queries available during one reading of the counters. */
 export interface AgentReader extends CounterSource {
-  /** Reads counters, omitting those that do not respond or are negative (which means "not on this model"). */
-  counters(instances: readonly string[]): Promise<ReadonlyMap<string, number>>;
-  values(instances: readonly string[]): Promise<readonly SnmpValue[]>;
+  readonly line: SnmpConnection;
 }
 
-export class CopierAgent {
+export class CounterAgent {
   readonly #address: string;
   readonly #deps: SnmpDeps;
   readonly #tables = new Map<string, PartialTable>();
@@ -61,11 +59,10 @@ export class CopierAgent {
         has: async (instances) => {
           const key = instances.join();
           if (!this.#present.has(key))
-            this.#present.set(key, (await readCounters(line, instances)).size === instances.length);
+            this.#present.set(key, (await readInstances(line, instances)).size === instances.length);
           return this.#present.get(key) === true;
         },
-        counters: (instances) => readCounters(line, instances),
-        values: (instances) => line.values(instances),
+        line,
       }),
     );
   }
@@ -73,7 +70,8 @@ export class CopierAgent {
 
 const emptyTable = (): PartialTable => ({ rows: new Map(), isComplete: false });
 
-async function readCounters(
+/** Reads counters, omitting those that do not respond or are negative (which means "not on this model"). */
+export async function readInstances(
   line: SnmpConnection,
   instances: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {

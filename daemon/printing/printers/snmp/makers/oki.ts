@@ -17,8 +17,8 @@ const layout: CounterLayout = {
   locate: () => ({
     copy: instances(16, 17),
     "copy-color": instances(14, 15),
-    "copy:a3": instances(16),
-    "copy-color:a3": instances(14),
+    "copy:oversize": instances(16),
+    "copy-color:oversize": instances(14),
     scan: instances(24),
     "fax-in": instances(22, 23),
   }),

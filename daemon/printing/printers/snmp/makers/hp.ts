@@ -21,5 +21,9 @@ export const hp: CopierMaker = {
   lateMs: 10_000,
   layouts: [samsungLayout, totals],
   usual: totals,
-  totals: () => ({ total: [`${counters}.5.0`], black: [`${counters}.6.0`], color: [`${counters}.7.0`] }),
+  locateMachine: () => ({
+    total: [`${counters}.5.0`],
+    black: [`${counters}.6.0`],
+    color: [`${counters}.7.0`],
+  }),
 };

@@ -1,6 +1,6 @@
 // SNMP counters of Xerox and Fujifilm copiers, grouped by machine component. Some models have only totals
 // across all functions.
-import { type CopierMaker, type CounterLayout, enterprisesOid } from "./maker-interface.ts";
+import { type CopierMaker, type CounterLayout, type CounterOids, enterprisesOid } from "./maker-interface.ts";
 
 /**
  * Builds the OIDs of a machine component's counters. The component's index differs by model, so all known
@@ -27,15 +27,12 @@ const byFunction: CounterLayout = {
     faxesSent: "programs",
     faxesReceived: "programs",
   },
+  countsSizesInSheets: true,
   locate: () => ({
     copy: instances(copier, 3),
     "copy-color": instances(copier, 25),
-    // The copier component's large-paper counters count sheets, whereas the engine's count both sides.
-    "copy:a3": instances(copier, 6),
-    "copy-color:a3": instances(copier, 28),
-    machine: instances(engine, 1),
-    "machine-black:a3": instances(engine, 44),
-    "machine-color:a3": instances(engine, 43),
+    "copy:oversize": instances(copier, 6),
+    "copy-color:oversize": instances(copier, 28),
     scan: instances(scanner, 11, 12),
     fax: instances(fax, 13),
     "fax-in": instances(fax, 14),
@@ -51,10 +48,18 @@ const totals: CounterLayout = {
   locate: () => ({
     copies: instances(engine, 1),
     "copy-color": instances(engine, 33),
-    "copy:a3": instances(engine, 44),
-    "copy-color:a3": instances(engine, 43),
+    "copy:oversize": instances(engine, 44),
+    "copy-color:oversize": instances(engine, 43),
   }),
 };
+
+const locateMachine = (): CounterOids => ({
+  total: instances(engine, 1),
+  black: instances(engine, 34),
+  color: instances(engine, 33),
+  "machine-black:oversize": instances(engine, 44),
+  "machine-color:oversize": instances(engine, 43),
+});
 
 export const xerox: CopierMaker = {
   name: "xerox",
@@ -62,13 +67,7 @@ export const xerox: CopierMaker = {
   objects: `${enterprisesOid}.253`,
   lateMs: 10_000,
   layouts: [byFunction, totals],
-  totals: () => ({
-    total: instances(engine, 1),
-    black: instances(engine, 34),
-    color: instances(engine, 33),
-    blackLarge: instances(engine, 44),
-    colorLarge: instances(engine, 43),
-  }),
+  locateMachine,
 };
 
 /**
@@ -82,4 +81,6 @@ export const fujifilm: CopierMaker = {
   objects: `${enterprisesOid}.297`,
   lateMs: 10_000,
   layouts: [byFunction, { ...totals, name: "fujifilm-totals", unchanged: [] }],
+  locateMachine,
+  meterSource: xerox.name,
 };

@@ -6,7 +6,7 @@ import { selectRows, selectRowsByType } from "./tables.ts";
 const general = `${enterprisesOid}.641.6.4.2.1.1`;
 const sides = `${enterprisesOid}.641.6.4.2.2.1`;
 const scans = `${enterprisesOid}.641.6.4.3.1.1`;
-const types = { allSides: 2, copies: 32, blackCopies: 33, colorCopies: 34, faxesPrinted: 48 } as const;
+const types = { copies: 32, blackCopies: 33, colorCopies: 34, faxesPrinted: 48 } as const;
 const sheetsUnit = 5;
 const papers = { a3: 67, ledger: 14 } as const;
 /** The low byte of a scan's type is its purpose; the high byte says feeder, glass or both sides. */
@@ -30,13 +30,8 @@ const layout: CounterLayout = {
       selectRows(rows, `${general}.4`, ([type, unit]) => type === counterType && unit !== sheetsUnit) ??
       selectRowsByType(rows, `${general}.4`, [counterType]);
     if (rows.size === 0) return {};
-    const sideRows = await source.freshRows([`${sides}.2`]);
     const scanRows = await source.freshRows([`${scans}.2`]);
     // A missing row means that no page of that kind has been counted yet.
-    const selectBySize = (column: number, paper: number) =>
-      sideRows.size === 0
-        ? undefined
-        : (selectRows(sideRows, `${sides}.${column}`, ([size]) => size === paper) ?? []);
     const selectScans = (purposeCodes: readonly number[]) =>
       scanRows.size === 0
         ? undefined
@@ -45,11 +40,6 @@ const layout: CounterLayout = {
       copy: selectByType(types.blackCopies),
       copies: selectByType(types.copies),
       "copy-color": selectByType(types.colorCopies),
-      machine: selectByType(types.allSides),
-      "machine-black:a3": selectBySize(6, papers.a3),
-      "machine-color:a3": selectBySize(7, papers.a3),
-      "machine-black:ledger": selectBySize(6, papers.ledger),
-      "machine-color:ledger": selectBySize(7, papers.ledger),
       scan: selectScans(purposes.scan),
       fax: selectScans(purposes.fax),
       "fax-in": selectByType(types.faxesPrinted),
@@ -64,12 +54,21 @@ export const lexmark: CopierMaker = {
   objects: `${enterprisesOid}.641`,
   lateMs: 10_000,
   layouts: [layout],
-  totals: async (source) => {
+  locateMachine: async (source) => {
     const rows = await source.freshRows([`${sides}.2`]);
     if (rows.size === 0) return {};
     const all = (column: number) => selectRows(rows, `${sides}.${column}`, () => true);
-    const large = (column: number) =>
-      selectRows(rows, `${sides}.${column}`, ([size]) => size === papers.a3 || size === papers.ledger) ?? [];
-    return { black: all(6), color: all(7), blackLarge: large(6), colorLarge: large(7) };
+    // A missing row means that no page of that size has been counted yet.
+    const ofSize = (column: number, paper: number) =>
+      selectRows(rows, `${sides}.${column}`, ([size]) => size === paper) ?? [];
+    return {
+      black: all(6),
+      color: all(7),
+      machine: [6, 7].flatMap((column) => all(column) ?? []),
+      "machine-black:a3": ofSize(6, papers.a3),
+      "machine-color:a3": ofSize(7, papers.a3),
+      "machine-black:ledger": ofSize(6, papers.ledger),
+      "machine-color:ledger": ofSize(7, papers.ledger),
+    };
   },
 };

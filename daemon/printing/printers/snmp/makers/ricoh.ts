@@ -37,9 +37,6 @@ const layout: CounterLayout = {
       ...(sets.find(({ copy }) => copy) ?? {
         copies: selectByType(200) ?? selectByName(/^counter:copy:total$/) ?? [`${counters}.4.0`],
       }),
-      machine: selectByType(10),
-      "machine-black:a3": selectByType(672),
-      "machine-color:a3": selectByType(671),
       // The transmission total is not used for scans because it includes faxes.
       scan: selectByType(873, 874) ?? selectByName(/^counter:transmission:(color|b&w)scan$/),
       fax: selectByType(872) ?? selectByName(/^counter:transmission:fax$/),
@@ -55,7 +52,7 @@ export const ricoh: CopierMaker = {
   objects: `${enterprisesOid}.367`,
   lateMs: 8_000,
   layouts: [layout],
-  totals: async (source) => {
+  locateMachine: async (source) => {
     const types = await source.rows([`${counters}.5.1.2`]);
     const names = await source.rows([`${counters}.5.1.5`]);
     const selectByType = (...typeNumbers: number[]) => selectRowsByType(types, values, typeNumbers);
@@ -67,8 +64,8 @@ export const ricoh: CopierMaker = {
         (selectByType(403) && selectByType(202, 203, 402, 403)) ??
         (selectByName(/^counter:print:fullcolor$/) &&
           selectByName(/^counter:(copy|print):(fullcolor|single\/two-col.*|singlecolor|two-color)$/)),
-      blackLarge: selectByType(672),
-      colorLarge: selectByType(671),
+      "machine-black:a3/ledger": selectByType(672),
+      "machine-color:a3/ledger": selectByType(671),
     };
   },
 };

@@ -1,24 +1,21 @@
 // Describes where a manufacturer's copiers expose their copy, scan and fax counters over SNMP, and how well
 // that has been verified.
-import type { CounterFeature, LargeSteps, ProfileProof } from "../../../domain/printers/copier.ts";
-import type { MeterCounters } from "../../../domain/printers/meter-reading.ts";
-import type { SnmpRows } from "../../../printing/printers/snmp/codec.ts";
-import type { AnyCounter, CounterName } from "../counts.ts";
+import type { CounterFeature, LargeSteps, ProfileProof } from "../../../../domain/printers/copier.ts";
+import type { SnmpRows } from "../codec.ts";
+import type { AnyCounter, CounterName } from "../../../../domain/printers/counter-names.ts";
 
 /**
  * "copies" counts all copied sides, colour included. It is the fallback when the machine has no "copy"
- * (black) counter.
+ * (black) counter. "total", "black" and "color" count all functions as a lessor bills them, which may differ
+ * from "machine": an Epson WF-C20600 counts A3 twice in these and once in its sizes.
  */
-export type MakerCounter = AnyCounter | "copies";
+export type MakerCounter = AnyCounter | "copies" | "total" | "black" | "color";
 
 /**
  * For each counter, the OIDs whose values add up to it. The counter is unknown if none of them responds, and
  * 0 if the list is empty.
  */
 export type CounterOids = Readonly<Partial<Record<MakerCounter, readonly string[] | undefined>>>;
-
-/** Like `CounterOids`, for the counters of a meter reading. Black or colour may be left to follow from the total. */
-export type TotalOids = Readonly<Partial<Record<keyof MeterCounters, readonly string[] | undefined>>>;
 
 /** The SNMP queries available for finding a copier's counters. Results are cached between readings. */
 export interface CounterSource {
@@ -52,6 +49,8 @@ export interface CounterLayout {
   readonly proof: ProfileProof;
   /** Set if the counters do not distinguish functions, so prints advance them too. */
   readonly countsPrints?: true;
+  /** Set if the copies by size are counted in sheets, so that the whole machine's sides are needed too. */
+  readonly countsSizesInSheets?: true;
   /**
    * The counters that the second release of Quoin read from the same OIDs as this layout does. For these
    * counters, readings stored by that release can still be compared with new ones.
@@ -82,8 +81,13 @@ export interface CopierMaker {
   readonly layouts: readonly [CounterLayout, ...CounterLayout[]];
   /** The arrangement of SNMP counters that most models have. Defaults to the first in `layouts`. */
   readonly usual?: CounterLayout;
-  /** Finds the counters of all functions together, by which a lessor bills. */
-  totals?(source: CounterSource): TotalOids | Promise<TotalOids>;
+  /** The make that meter readings name, if the counters are another make's. */
+  readonly meterSource?: string;
+  /**
+   * Finds the counters of all functions together. They are the meter reading, and give copies their size where
+   * the machine does not count copies by size. Black or colour may be left to follow from the total.
+   */
+  locateMachine?(source: CounterSource): CounterOids | Promise<CounterOids>;
 }
 
 export const enterprisesOid = "1.3.6.1.4.1";
