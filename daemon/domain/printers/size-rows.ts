@@ -12,6 +12,8 @@ export const sizeRows: readonly SizeRow[] = [...countedSizes, ...mixedRows];
 export interface MachinePapers {
   /** The papers in its trays. */
   readonly loaded: readonly PaperSize[];
+  /** The papers that it offers as a printer. A print server's queue may offer fewer than the machine takes. */
+  readonly offered?: readonly PaperSize[];
   /** The width of the widest paper that it takes. */
   readonly maxWidth?: number;
 }
@@ -31,10 +33,11 @@ const b4Sheets: readonly PaperSize[] = [
  * A row stands for the paper that is loaded, or else for the one of the same family, metric or inch, as the
  * loaded ones. B4 costs more than Legal, so it is chosen only at a machine that is known to take it.
  */
-export function judgeMixedRows({ loaded, maxWidth }: MachinePapers): RowPapers {
+export function judgeMixedRows({ loaded, offered = [], maxWidth }: MachinePapers): RowPapers {
   const sizes = new Set(loaded.map((paper) => sizeClass(...paper)));
   // The trays outweigh the stated width: a TASKalfa 6052ci states Legal as its largest while it holds Ledger.
-  const isWide = Math.max(maxWidth ?? 0, ...loaded.map((paper) => Math.min(...paper))) >= minWideWidth;
+  const isWide =
+    Math.max(maxWidth ?? 0, ...[...loaded, ...offered].map((paper) => Math.min(...paper))) >= minWideWidth;
   const usesInches = (sizes.has("letter") || sizes.has("ledger")) && !sizes.has("a4");
   const double = !sizes.has("a3") && (sizes.has("ledger") || usesInches) ? "ledger" : "a3";
   const hasB4 = loaded.some((paper) => b4Sheets.some((sheet) => isSameSize(paper, sheet)));

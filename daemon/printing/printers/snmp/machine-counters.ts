@@ -61,7 +61,7 @@ export async function readRowPapers(
 ): Promise<RowPapers | undefined> {
   if (!Object.keys(counters).some((name) => mixedRows.some((row) => name.endsWith(row)))) return undefined;
   const loaded = readPaperSizes(await reader.line.rows(mibColumns.loadedPapers, maxTrays));
-  const taken = [...readPaperSizes(await reader.rows(mibColumns.largestPapers)), ...media.map(sizeOfMedia)];
-  const widths = taken.flatMap((paper) => (paper ? [Math.min(...paper)] : []));
-  return judgeMixedRows(widths.length > 0 ? { loaded, maxWidth: Math.max(...widths) } : { loaded });
+  const offered = media.map((name) => sizeOfMedia(name)).filter((paper) => paper !== undefined);
+  const widths = readPaperSizes(await reader.rows(mibColumns.largestPapers)).map(([width]) => width);
+  return judgeMixedRows({ loaded, offered, ...(widths.length > 0 ? { maxWidth: Math.max(...widths) } : {}) });
 }

@@ -20,6 +20,7 @@ const [letter, legal, ledger] = [
 
 const machines: readonly (readonly [string, MachinePapers, string])[] = [
   ["tells nothing", { loaded: [] }, "a3 a3 legal a4"],
+  ["offers only A4 as a printer", { loaded: [], offered: [a4] }, "a3 a3 legal a4"],
   ["takes no more than A4", { loaded: [a4], maxWidth: 649 }, "legal a3 legal a4"],
   ["takes A3", { loaded: [a4], maxWidth: 842 }, "a3 a3 large a4"],
   ["takes A3 and holds Letter", { loaded: [letter], maxWidth: 842 }, "ledger ledger legal letter"],
