@@ -35,6 +35,7 @@ import {
   findLastActivityTime,
   hasMoney,
   iterateArchiveRows,
+  listRowIds,
   iterateStoredRows,
   listJobCharges,
   readChainHash,
@@ -126,6 +127,8 @@ export interface Books {
   rowsToReview(after: number, last: number, withCharges: boolean): readonly NumberedRow[];
   /** Returns the rows that a command wrote, however long ago. */
   findCommand(id: CommandId): readonly Row[];
+  /** Lists in alphabetical order the row ids that begin with `prefix`. `after` is the prefix, or the last id read. */
+  listRowIds(prefix: string, after: string, limit: number): readonly string[];
   /** Returns the ids of credited online payments, newest first. */
   paymentIds(query: PaymentIdQuery): readonly PaymentId[];
   countPayments(): number;
@@ -181,6 +184,7 @@ export function openBooks(
     entry: (id) => findEntry(file, id),
     rowsToReview: (...slice) => readRowsToReview(file, ...slice),
     findCommand: (id) => findCommand(file, id),
+    listRowIds: (prefix, after, limit) => listRowIds(file, prefix, after, limit),
     paymentIds: (query) => listPaymentIds(file, query),
     countPayments: () => countPayments(file),
     highestNumber: (box, recentJobs) => findHighestJobNumber(file, box, recentJobs),

@@ -473,3 +473,9 @@ export function listJobCharges(books: BooksFile, id: JobId): MoneyRow[] {
     .map(({ json }) => books.row(json));
   return rows.filter((row): row is MoneyRow => row.kind === "charge");
 }
+
+export function listRowIds(books: BooksFile, prefix: string, after: string, limit: number): string[] {
+  const sql = "SELECT id FROM row WHERE id > ? AND id < ? ORDER BY id LIMIT ?";
+  const found = books.guard(() => books.database.prepare(sql).all(after, `${prefix}~`, limit));
+  return found.map(({ id }) => String(id));
+}

@@ -168,7 +168,11 @@ test("PaperCut's shared accounts are imported as billing codes with a budget, in
   const looked = await box.quoin("import", file, "--accounts", "department", "--dry-run");
   assert.deepEqual(
     [looked["added"], looked["members"], looked["credit"]],
-    [1, 1, { listed: 125_000, before: 0, after: 125_000 }],
+    [
+      1,
+      1,
+      { listed: 125_000, booked: 125_000, already: 0, refused: 0, unreadable: 0, before: 0, after: 125_000 },
+    ],
   );
   await box.quoin("import", file, "--accounts", "department", "--period", "term");
   assert.equal((await box.quoin("user", "show", "malik"))["department"], "Chess");

@@ -3,7 +3,6 @@ import { createHmac, randomUUID } from "node:crypto";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Accounting } from "../../daemon/accounting.ts";
-import { type CommandId, rowId } from "../../daemon/domain/ids.ts";
 import { AccountImporter } from "../../daemon/features/lists/account-importer.ts";
 import { PeopleImporter } from "../../daemon/features/lists/importer.ts";
 import { SchoolYear } from "../../daemon/features/lists/school-year.ts";
@@ -13,10 +12,10 @@ import type { Clock } from "../../daemon/runtime/clock.ts";
 import { createLog } from "../../daemon/runtime/log.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import type { Secrets } from "../../daemon/runtime/secrets.ts";
-import { keys } from "../../daemon/state/keys.ts";
 import { box, type World } from "../daemon/state/world.ts";
 import type { BoxParts } from "./api-parts.ts";
 import { testHttpClient } from "./http-client.ts";
+import { fakeBookedCredit } from "./booked-credit.ts";
 
 /** Where the fake boxes of this process keep uploaded lists. */
 export const listFolder = join(tmpdir(), `quoin-lists-${process.pid}`);
@@ -44,9 +43,8 @@ export function createDirectoryServices({
   const importRecords = new ImportRecords(join(tmpdir(), `quoin-imports-${process.pid}`, randomUUID()));
   const noPins = { add: () => undefined, takeBack: async () => new Map() };
   const ledger = {
-    isBooked: (id: CommandId) => world.get(keys.row(rowId(id, 0))) !== undefined,
+    ...fakeBookedCredit(() => world.rows),
     hasPrintedSince: () => false,
-    caughtUp: async () => undefined,
   };
   const imports = {
     accounting,
@@ -86,7 +84,7 @@ export function createDirectoryServices({
       accounting,
       pins: noPins,
       language: () => "en",
-      isBooked: ledger.isBooked,
+      findBooking: ledger.findBooking,
       secrets: { ...imports.secrets, ...seals },
       box,
       clock,

@@ -1,7 +1,11 @@
 // The table of money movements: every way in which a person's credit or a budget can change. Commands use it to write
 // ledger rows. Statements, reports and webhooks use it to tell those rows apart.
 import type { AccountId, TillName } from "../ids.ts";
+import { currencyUnit, money } from "./money.ts";
 import { tillAccount } from "./till.ts";
+
+/** Maximum amount of one movement (10,000.00), to catch typing mistakes. */
+export const maxMovementAmount = money(10_000 * currencyUnit);
 
 /**
  * The `kind` stored in a ledger row that moves money. Do not add kinds, because ledger searches and other

@@ -26,7 +26,7 @@ export function start(core: StartupCore, { lists, ...network }: DirectoriesNeeds
   const sources = new SourceRuns({
     ...core,
     pins: lists.pins,
-    isBooked: lists.isBooked,
+    findBooking: lists.findBooking,
     log: log.child("sources"),
     folder: join(data, "lists"),
     mayRead: core.role !== "observer",

@@ -20,7 +20,7 @@ import { budgetsFrom } from "../../state/feature-levels.ts";
 import { type Language, say } from "../../words/index.ts";
 import { type AccountPlan, type AccountStep, planAccounts } from "./account-plan.ts";
 import { forEachConcurrently } from "./concurrency.ts";
-import type { CreditSums } from "./opening-credit.ts";
+import { type CreditSums, completeSums } from "./credit-sums.ts";
 import {
   type AccountField,
   type AccountList,
@@ -111,10 +111,12 @@ export class AccountImporter {
     }));
     const changed = plan.members.map(({ row: _row, login: _login, ...change }) => change);
     const refused = [...plan.refused];
+    let booked = 0;
     await records.during(id, { added: [], changed, cards: [], units }, async () => {
       await forEachConcurrently(steps, async (step) => {
         const outcome = await this.#applyStep(step, by, `import.${id}.${step.row}` as CommandId);
         if (isRefusal(outcome)) refused.push({ row: step.row, why: "not-now", what: step.name });
+        else booked += step.added;
       });
       await forEachConcurrently(plan.members, async ({ row, login, user, after }) => {
         const joined = await accounting.execute({ name: "change-user", by, user, change: after });
@@ -125,6 +127,7 @@ export class AccountImporter {
       id,
       ignored: ignoredColumns(parsed.list.table),
       ...countsOf({ ...plan, refused: refused.toSorted((a, b) => a.row - b.row) }),
+      credit: completeSums({ ...plan.credit, booked }),
     };
   }
 

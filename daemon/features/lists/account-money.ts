@@ -20,8 +20,8 @@ export interface ExistingMoney {
 }
 
 export interface MoneyPlan extends Pick<UnitStep, "budget" | "quota"> {
-  /** The balance in the file that counts, what the account has here already, and what the import adds. */
-  readonly listed: number;
+  /** The listed balance if the account has just that here, what the account has here, and what the import adds. */
+  readonly already: number;
   readonly before: number;
   readonly added: number;
   readonly remark?: AccountProblem;
@@ -34,9 +34,10 @@ export function planMoney(account: SharedAccount, name: string, existing: Existi
   if (!budgetOf) return planQuota(account, name, existing);
   const balance = budgetOf(name)?.balance;
   const capped = quotas.get(name)?.limits.amount;
-  const kept = { listed: credit, before: balance ?? capped ?? 0, added: 0 };
+  const kept = { already: 0, before: balance ?? capped ?? 0, added: 0 };
   const amount = money(Math.max(0, credit));
-  if (!hasMoney || balance === amount) return kept;
+  if (!hasMoney) return kept;
+  if (balance === amount) return { ...kept, already: amount, ...remarkOnDebt(credit) };
   if (balance !== undefined) return { ...kept, remark: "kept-budget" };
   if (capped !== undefined) return { ...kept, remark: "kept-quota" };
   const refill =
@@ -45,9 +46,11 @@ export function planMoney(account: SharedAccount, name: string, existing: Existi
     ...kept,
     added: amount,
     budget: { amount, ...defined({ refill }), ...(limited ? {} : { unlimited: true }) },
-    ...(credit < 0 ? { remark: "debt" } : {}),
+    ...remarkOnDebt(credit),
   };
 }
+
+const remarkOnDebt = (credit: number): Pick<MoneyPlan, "remark"> => (credit < 0 ? { remark: "debt" } : {});
 
 function planQuota(
   { limited, credit }: SharedAccount,
@@ -57,8 +60,9 @@ function planQuota(
   const before = quotas.get(name);
   const capped = before?.limits.amount;
   const amount = Math.max(0, credit);
-  const kept = { listed: limited ? credit : 0, before: capped ?? 0, added: 0 };
-  if (!limited || capped === amount) return kept;
+  const kept = { already: 0, before: capped ?? 0, added: 0 };
+  if (!limited) return credit === 0 ? kept : { ...kept, remark: "no-limit" };
+  if (capped === amount) return { ...kept, already: amount, ...remarkOnDebt(credit) };
   if (capped !== undefined) return { ...kept, remark: "kept-budget" };
   const after: Quota = {
     owner: { kind, name },
@@ -68,5 +72,5 @@ function planQuota(
     now: true,
     ...defined({ sheets: before?.sheets }),
   };
-  return { ...kept, added: amount, quota: { after, ...defined({ before }) } };
+  return { ...kept, added: amount, quota: { after, ...defined({ before }) }, ...remarkOnDebt(credit) };
 }

@@ -5,7 +5,7 @@ import { foldForSearch } from "../../domain/search-text.ts";
 import type { User } from "../../domain/people/user.ts";
 import { sumBy } from "../../domain/sum.ts";
 import { type ExistingMoney, type MoneyPlan, planMoney } from "./account-money.ts";
-import type { CreditSums } from "./opening-credit.ts";
+import { type CreditSums, completeSums } from "./credit-sums.ts";
 import type {
   AccountList,
   AccountProblem,
@@ -50,7 +50,7 @@ const maxActivities = 50;
 const maxListedLogins = 5;
 
 export function* planAccounts(
-  { accounts, refused }: AccountList,
+  { accounts, refused, amounts }: AccountList,
   existing: ExistingAccounts,
 ): LongWork<AccountPlan> {
   const known = new Map(existing.units.map(({ unit }) => [foldForSearch(unit.name), unit]));
@@ -73,13 +73,19 @@ export function* planAccounts(
     ...units.flatMap(({ row, name, remark }) => (remark ? [{ row, why: remark, what: name }] : [])),
   ];
   const members = yield* planMemberships(accounts, units, existing, (remark) => remarks.push(remark));
-  const sum = (field: "listed" | "before" | "added"): number => sumBy(units, (unit) => unit[field]);
+  const sum = (field: "already" | "before" | "added"): number => sumBy(units, (unit) => unit[field]);
   return {
     units,
     members,
     refused: remarks.toSorted((a, b) => a.row - b.row),
     unlimited: accounts.filter(({ limited }) => !limited).length,
-    credit: { listed: sum("listed"), before: sum("before"), after: sum("before") + sum("added") },
+    credit: completeSums({
+      listed: sumBy(amounts, (amount = 0) => amount),
+      unreadable: amounts.filter((amount) => amount === undefined).length,
+      booked: sum("added"),
+      already: sum("already"),
+      before: sum("before"),
+    }),
   };
 }
 

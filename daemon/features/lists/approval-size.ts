@@ -13,17 +13,18 @@ import type { PersonRow } from "./user-import-plan.ts";
 /** `increase` is the net change of all balances. Debts in the list must not hide the credit that it gives. */
 async function measurePlan(
   core: Core,
-  { plan }: ImportPreview,
+  { plan, credit }: ImportPreview,
   increase: number,
 ): Promise<Omit<ActSize, "kind">> {
-  const debts = -sumMoney(plan.credited.map(({ credit = 0 }) => Math.min(0, credit)));
+  const due = credit?.due ?? [];
+  const debts = -sumMoney(due.map(({ amount }) => Math.min(0, amount)));
   const changes = [
     ...plan.added.map((after) => ({ after })),
     ...plan.changed.map(({ user, to }) => ({ before: user, after: to })),
   ];
   const needsProof = debts > maxWithoutProof || plan.changed.some(({ user, to }) => changesSignIn(user, to));
   return {
-    people: changes.length,
+    people: new Set([...changes.map(({ after }) => after), ...due].map(({ login }) => login)).size,
     ...(await measureGifts(core, changes, [increase + debts])),
     ...(needsProof ? { needsProof } : {}),
   };
@@ -36,8 +37,7 @@ const changesSignIn = (user: User, { email, logins = [], cards, code, pin }: Per
   logins.some((login) => !user.logins?.includes(login));
 
 export async function measureImport(core: Core, preview: ImportPreview): Promise<ActSize> {
-  const { before = 0, after = 0 } = preview.credit ?? {};
-  return { kind: "import", ...(await measurePlan(core, preview, after - before)) };
+  return { kind: "import", ...(await measurePlan(core, preview, preview.credit?.sums.booked ?? 0)) };
 }
 
 export async function measureSchoolYear(core: Core, preview: YearPreview): Promise<ActSize> {

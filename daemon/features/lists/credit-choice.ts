@@ -11,7 +11,17 @@ export interface CreditChoice {
   readonly creditAs?: CreditOrigin | undefined;
   /** The last day of offered credit. */
   readonly creditUntil?: string | undefined;
+  /** Names an occasion, for which the list is booked even if an equal one was booked before. */
+  readonly again?: string | undefined;
 }
+
+/** Whether a list holds new money. Otherwise it holds opening balances, as another product's export always does. */
+export const isBookedPerList = ({
+  creditAs,
+  again,
+  from,
+}: CreditChoice & { readonly from: string }): boolean =>
+  again !== undefined || (from === "list" && (creditAs === "taken" || creditAs === "offered"));
 
 export interface CreditChoiceDeps extends SiteTime {
   readonly accounting: Pick<Accounting, "query">;
@@ -54,5 +64,7 @@ export function creditTermsOf({ accounting, clock, zone }: SiteTime, { options }
 }
 
 /** Whether a listed amount fits these terms. A debt can be neither taken nor offered. */
-export const canBook = ({ origin }: CreditTerms, amount: number): boolean =>
-  amount >= 0 || origin === undefined || origin === "carried-over";
+export const canBook = (
+  { origin }: { readonly origin?: CreditOrigin | undefined },
+  amount: number,
+): boolean => amount >= 0 || origin === undefined || origin === "carried-over";

@@ -7,7 +7,6 @@ import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { describeRefusedRows } from "../../http/refused-rows.ts";
 import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
-import { say } from "../../words/index.ts";
 import { parsePriceList } from "../printers/index.ts";
 import type { AccountChoices } from "./account-importer.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
@@ -15,7 +14,7 @@ import { buildImportPreview, describeImportResult, maxShownRows } from "./import
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
 import type { routes } from "./routes.ts";
 import type { ListsContext } from "./service.ts";
-import { toImportChoices, toYearChoices } from "./year-choices.ts";
+import { sayCreditReason, toImportChoices, toYearChoices } from "./year-choices.ts";
 
 const maxNamedLeavers = 100;
 
@@ -35,7 +34,7 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     handle: async (context, { document, query, by, language }) => {
       const imported = await context.importer.within(context).run(document, by, {
         ...toImportChoices(query),
-        reason: say(language, `import.opening.${query.from}`),
+        reason: sayCreditReason(query, language),
       });
       return isRefusal(imported) ? imported : describeImportResult(context, imported, language);
     },

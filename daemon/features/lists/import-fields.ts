@@ -35,3 +35,6 @@ export type ColumnFields = readonly (ImportField | undefined)[];
 /** What logins are made from, where a list has none. */
 export const loginOrigins = ["name", "email"] as const;
 export type LoginOrigin = (typeof loginOrigins)[number];
+
+/** The products that opening balances come from. `list` stands for any other. */
+export const creditProducts = ["list", "gespage", "papercut"] as const;

@@ -4,6 +4,8 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { ImportPreview as ImporterPreview, ImportResult } from "./importer.ts";
+import type { CreditOutcome } from "./credit-import.ts";
+import type { CreditView } from "./routes/listed-credit.ts";
 import type { ListReading } from "./list-plan.ts";
 import type { ImportPlan, PersonRow, RefusedRow } from "./user-import-plan.ts";
 import type { ImportPreview } from "./routes/imports.ts";
@@ -24,7 +26,7 @@ export const buildImportPreview = (
   unchanged: plan.unchanged,
   refused: plan.refused.slice(0, maxShownRows).map((row) => describeRefusedRow(language, row)),
   refusedInAll: plan.refused.length,
-  ...(credit ? { credit } : {}),
+  ...(credit && describeCredit(credit)),
   ...describeReading(context, reading, plan.added),
   ...describeEnds(plan),
   ...describeListed({ columns, firstRows, plan }),
@@ -64,14 +66,29 @@ function describeListed({
 /** Converts the result of an import or of a new school year for the API. */
 export const describeImportResult = <Result extends ImportResult>(
   context: Pick<Core, "accounting">,
-  { reading, newcomers, ignored, refused, ...counts }: Result,
+  { reading, newcomers, ignored, refused, credit, ...counts }: Result,
   language: Language,
 ) => ({
   ...counts,
+  ...(credit && describeCredit(credit)),
   ...describeReading(context, reading, newcomers),
   ignored: [...ignored],
   refused: refused.map((row) => describeRefusedRow(language, row)),
 });
+
+const maxNamedNewcomers = 20;
+
+function describeCredit({ sums, due, already, overlap }: Omit<CreditOutcome, "refused">): CreditView {
+  const newcomers = due.flatMap(({ user, login }) => (user ? [] : login));
+  const isMixed = newcomers.length > 0 && newcomers.length < due.length + already.length;
+  return {
+    credit: sums,
+    ...defined({ overlap }),
+    credited: due.length,
+    bookedAlready: already.slice(0, maxShownRows).map(({ user: _user, ...row }) => row),
+    ...(isMixed ? { creditedNewcomers: [...new Set(newcomers)].slice(0, maxNamedNewcomers) } : {}),
+  };
+}
 
 const checkOrder = ["doubt", "chosen", "namesake", "by-name"];
 

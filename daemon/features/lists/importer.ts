@@ -21,14 +21,15 @@ import type { ImportedPins } from "./imported-pins.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
 import {
-  type CreditSource,
-  type CreditSums,
-  type OpeningCreditDeps,
-  OpeningCredits,
-  refuseUnfitCredit,
-} from "./opening-credit.ts";
+  bookCreditSteps,
+  type CreditImportDeps,
+  type CreditOutcome,
+  listCreditSteps,
+  takeBackCredit,
+} from "./credit-import.ts";
+import { type CreditPlan, type CreditSource, planCredit } from "./credit-plan.ts";
 import type { CreditTerms } from "../credit/index.ts";
-import { chooseCreditTerms } from "./credit-choice.ts";
+import { chooseCreditTerms, isBookedPerList } from "./credit-choice.ts";
 import { lacksRight, rowProblemOf } from "./refused-rows.ts";
 import {
   type CodeChange,
@@ -44,7 +45,7 @@ import { undoUnitStep } from "./unit-steps.ts";
 import type { ImportPlan, PersonRow, RefusedRow, RowProblem } from "./user-import-plan.ts";
 
 interface ImporterDeps
-  extends OpeningCreditDeps,
+  extends CreditImportDeps,
     PrintHistory,
     Pick<Core, "clock" | "random" | "currency" | "zone" | "scope"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -55,8 +56,8 @@ interface ImporterDeps
 
 export interface ImportPreview extends ListPlan {
   readonly terms: CreditTerms;
-  /** The credit totals. Absent if the list has no credit. */
-  readonly credit?: CreditSums;
+  /** Absent if the list has no amounts. */
+  readonly credit?: CreditPlan;
 }
 
 export interface ImportResult {
@@ -73,11 +74,15 @@ export interface ImportResult {
   readonly ignored: readonly string[];
   /** How many PINs are being set in the background. */
   readonly pins: number;
-  readonly credit?: CreditSums;
+  readonly credit?: CreditOutcome;
 }
 
 /** Choices of the operator who imports a list. */
-export type ImportChoices = CreditSource & ReadingChoices;
+export type ImportChoices = CreditSource &
+  ReadingChoices & {
+    /** The reason shown on the users' account statements. */
+    readonly reason: string;
+  };
 
 export interface ImportUndoResult {
   readonly undone: number;
@@ -110,11 +115,9 @@ const listPresentLogins = ({ changed, same }: ImportPlan, newcomers: readonly Pe
 
 export class PeopleImporter {
   readonly #deps: ImporterDeps;
-  readonly #credits: OpeningCredits;
 
   constructor(context: ImporterDeps) {
     this.#deps = context;
-    this.#credits = new OpeningCredits(context);
   }
 
   /** Returns an importer that knows only the people and the imports within the caller's sites and departments. */
@@ -131,11 +134,8 @@ export class PeopleImporter {
     if (isRefusal(planned)) return planned;
     const terms = chooseCreditTerms(this.#deps, choices);
     if (isRefusal(terms)) return terms;
-    const plan = refuseUnfitCredit(planned.plan, terms);
-    if (plan.credited.length > 0) await this.#deps.caughtUp();
-    const credit =
-      plan.credited.length === 0 ? {} : { credit: await this.#credits.sums(plan.credited, choices.from) };
-    return { ...planned, plan, terms, ...credit };
+    if (planned.amounts.length === 0) return { ...planned, terms };
+    return { ...planned, terms, ...(await planCredit(this.#deps, planned, choices)) };
   }
 
   async run(
@@ -153,10 +153,11 @@ export class PeopleImporter {
       ...(await mapInTurns(plan.changed, ({ user, to }) => this.#planChange(user, to))),
     ];
     const id = uuidv7(this.#deps.clock.now(), this.#deps.random);
-    const credits = await this.#creditsOf(plan, steps, choices.from);
+    const userIds = new Map(steps.map(({ row, user }) => [row.login, user]));
+    const credits = preview.credit ? await listCreditSteps(preview.credit, userIds) : [];
     const record = {
       ...(await recordOf([...steps, ...keySteps])),
-      credits: credits.map(({ due }) => due),
+      credits: credits.map(({ credit }) => credit),
       terms,
       ...defined({ within: this.#deps.scope?.reach }),
     };
@@ -186,16 +187,11 @@ export class PeopleImporter {
         else pins++;
       });
       await forEachConcurrently(keySteps, async (step) => void (await this.#change(step, by)));
-      await forEachConcurrently(credits, async ({ due, row }) => {
-        const refusal = await this.#credits.give(due, terms, by, choices.reason);
-        const why = refusal && lacksRight(refusal) ? "no-right-credit" : "credit-refused";
-        if (refusal) refused.push({ row: row.row, why, what: row.login });
-      });
+      const booking = { terms, by, reason: toBookingReason(choices, id) };
+      const credit = preview.credit && (await bookCreditSteps(this.#deps, preview.credit, credits, booking));
       const { unchanged } = plan;
-      const { before: after } = await this.#credits.sums(plan.credited, choices.from);
-      const credit = preview.credit ? { credit: { ...preview.credit, after } } : {};
       return {
-        ...credit,
+        ...defined({ credit }),
         id,
         added: newcomers.length,
         newcomers: newcomers.toSorted((a, b) => a.row - b.row),
@@ -205,7 +201,7 @@ export class PeopleImporter {
         changed,
         unchanged,
         ignored: preview.ignored,
-        refused: refused.toSorted((a, b) => a.row - b.row),
+        refused: [...refused, ...(credit?.refused ?? [])].sort((a, b) => a.row - b.row),
       };
     });
   }
@@ -234,8 +230,9 @@ export class PeopleImporter {
     const count = (user: string, isUndone: boolean | undefined): void => {
       if (isUndone !== undefined) (isUndone ? undone : retained).add(user);
     };
+    const reversal = { terms: record.terms ?? {}, by, reason: "import undone" };
     await forEachConcurrently(record.credits ?? [], async (credit) =>
-      count(credit.user, await this.#credits.takeBack(credit, record.terms ?? {}, by, "import undone")),
+      count(credit.user, await takeBackCredit(this.#deps, credit, reversal)),
     );
     await forEachConcurrently(record.cards, async ({ user, index }) => {
       const removed = await accounting.execute({ name: "remove-card", by, user, index });
@@ -267,16 +264,6 @@ export class PeopleImporter {
     return flatMapInTurns(same, (row) => {
       const user = row.listKeys && this.#deps.accounting.query({ name: "user-by-login", login: row.login });
       return user && String(user.listKeys) !== String(row.listKeys) ? [this.#planChange(user, row)] : [];
-    });
-  }
-
-  #creditsOf({ credited }: ImportPlan, steps: readonly PersonStep[], from: string) {
-    const people = new Map(steps.map(({ row, user }) => [row.login, user]));
-    return flatMapInTurns(credited, (row) => {
-      const user =
-        people.get(row.login) ?? this.#deps.accounting.query({ name: "user-by-login", login: row.login })?.id;
-      const due = user && this.#credits.due(user, row, from);
-      return due ? [{ row, due }] : [];
     });
   }
 
@@ -433,6 +420,13 @@ export class PeopleImporter {
     );
   }
 }
+
+/**
+ * A payment's reason ends like the id of its import. Of two imports that book one list at the same time, the later
+ * is thus refused, and does not take the other's booking for its own.
+ */
+const toBookingReason = (choices: ImportChoices, id: string): string =>
+  isBookedPerList(choices) ? `${choices.reason} (${id.slice(-6)})` : choices.reason;
 
 const recordOf = async (steps: readonly PersonStep[]): Promise<ImportRecord> => ({
   added: await flatMapInTurns(steps, ({ isNew, user }) => (isNew ? [user] : [])),

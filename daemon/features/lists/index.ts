@@ -4,6 +4,7 @@ import type { OpenLedger } from "../../books/ledger-reader.ts";
 import type { StartupCore } from "../../core.ts";
 import type { CommandId } from "../../domain/ids.ts";
 import { AccountImporter } from "./account-importer.ts";
+import { type BookedCredit, toBooking } from "./booked-lists.ts";
 import { PeopleImporter } from "./importer.ts";
 import { SchoolYear } from "./school-year.ts";
 import { ImportRecords } from "./undo-records.ts";
@@ -11,6 +12,7 @@ import { ImportedPins } from "./imported-pins.ts";
 import type { ListsService } from "./service.ts";
 
 export { hasField, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
+export type { BookedCredit } from "./booked-lists.ts";
 export { forEachConcurrently } from "./concurrency.ts";
 export { canBook, choiceToStore, creditTermsOf } from "./credit-choice.ts";
 export type { ImportField } from "./import-fields.ts";
@@ -26,10 +28,8 @@ export { recallSender, rememberSender, type WaitingSender } from "./waiting-send
 export { handlers } from "./handlers.ts";
 export type { ListsService } from "./service.ts";
 
-export interface StartedLists extends ListsService {
+export interface StartedLists extends ListsService, Pick<BookedCredit, "findBooking"> {
   readonly pins: ImportedPins;
-  /** Tells whether the ledger has a row of this command. */
-  readonly isBooked: (id: CommandId) => boolean;
 }
 
 export function start(core: StartupCore, { ledger }: { readonly ledger: OpenLedger }): StartedLists {
@@ -40,7 +40,8 @@ export function start(core: StartupCore, { ledger }: { readonly ledger: OpenLedg
     ...core,
     pins,
     records: new ImportRecords(join(data, "imports")),
-    isBooked: (id: CommandId) => ledger.books.findCommand(id).length > 0,
+    findBooking: (id: CommandId) => toBooking(ledger.books.findCommand(id)),
+    listRowIds: ledger.books.listRowIds,
     hasPrintedSince: ledger.books.hasPrintedSince,
     caughtUp: () => ledger.keeper.caughtUp(),
   };
@@ -50,6 +51,6 @@ export function start(core: StartupCore, { ledger }: { readonly ledger: OpenLedg
     accountImporter: new AccountImporter({ ...parts, language: config.language }),
     schoolYear: new SchoolYear({ ...parts, importer, now: () => clock.now() }),
     pins,
-    isBooked: parts.isBooked,
+    findBooking: parts.findBooking,
   };
 }

@@ -10,6 +10,7 @@ import type { SheetRow } from "../../runtime/sheets/sheet.ts";
 import { cellsOfField, ignoredColumns } from "../../runtime/sheets/table.ts";
 import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
 import { addGroupToPlan } from "./join-group.ts";
+import { type ListedAmount, listAmounts } from "./listed-amounts.ts";
 import { type ListSheet, readListSheet } from "./list-sheet.ts";
 import { type IdentityChoices, identifyRows, type RowIdentities } from "./row-identities.ts";
 import {
@@ -53,6 +54,7 @@ export interface ListPlan {
   readonly firstRows: readonly SheetRow[];
   readonly plan: ImportPlan;
   readonly reading: ListReading;
+  readonly amounts: readonly ListedAmount[];
 }
 
 const sampleRows = 6;
@@ -99,6 +101,7 @@ export async function planList(
       group === ""
         ? plan
         : await addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member })),
+    amounts: await listAmounts(list, plan, currency),
     reading: {
       sheets,
       sheet,

@@ -11,3 +11,9 @@ export function rowProblemOf(refusal: Refusal, otherwise: RowProblem): RowProble
   const reason = (["above", "groups", "scans"] as const).find((each) => refusal.with?.[each] !== undefined);
   return reason ? `no-right-${reason}` : "no-right";
 }
+
+/** Returns the reason to show for an amount whose booking was refused. */
+export function creditProblemOf(refusal: Refusal): RowProblem {
+  if (lacksRight(refusal)) return "no-right-credit";
+  return refusal.refused === "account-limit-reached" ? "credit-refused" : "credit-not-now";
+}

@@ -22,7 +22,8 @@ import type {
   ImportUndoResult,
   PeopleImporter,
 } from "./importer.ts";
-import { nextCreditCommandId, type OpeningCreditDeps } from "./opening-credit.ts";
+import { findCurrentBooking } from "./booked-lists.ts";
+import type { CreditImportDeps } from "./credit-import.ts";
 import type { ImportRecords, YearRecord } from "./undo-records.ts";
 import type { PersonRow } from "./user-import-plan.ts";
 
@@ -56,7 +57,7 @@ interface YearCounts {
 export type YearPreview = ImportPreview & YearCounts & { readonly leavers: readonly User[] };
 export type YearResult = ImportResult & YearCounts & { readonly left: number };
 
-interface SchoolYearDeps extends OpeningCreditDeps, Pick<Core, "scope"> {
+interface SchoolYearDeps extends CreditImportDeps, Pick<Core, "scope"> {
   readonly importer: Pick<PeopleImporter, "findRecord" | "preview" | "run" | "undo" | "within">;
   readonly records: Pick<ImportRecords, "extend">;
   readonly now: () => number;
@@ -98,7 +99,7 @@ export class SchoolYear {
         ? []
         : members.filter((user) => mayLeave(user) && !listed.has(user.login));
     const before = await this.#sums(members, rows);
-    const opening = (preview.credit?.after ?? 0) - (preview.credit?.before ?? 0);
+    const listedCredit = preview.credit?.sums.booked ?? 0;
     const memberLogins = new Set(members.map(({ login }) => login));
     const joining = await filterInTurns(
       rows,
@@ -110,7 +111,7 @@ export class SchoolYear {
     const granted = grant
       ? (await filterInTurns(rows, ({ login }) => this.#isDue(login, grant.until))).length
       : 0;
-    const after = { people, credit: before.credit + opening + granted * (grant?.amount ?? 0) };
+    const after = { people, credit: before.credit + listedCredit + granted * (grant?.amount ?? 0) };
     return { ...preview, leavers, granted, before, after };
   }
 
@@ -156,7 +157,7 @@ export class SchoolYear {
    * since printed, paid or been edited are left unchanged.
    */
   async undo(id: string, by: Actor, only?: UserId): Promise<ImportUndoResult | Refusal> {
-    const { accounting, isBooked, caughtUp, importer, zone } = this.#deps;
+    const { accounting, findBooking, caughtUp, importer, zone } = this.#deps;
     const year = (await importer.findRecord(id))?.year;
     if (!year) return importer.undo(id, by, { only });
     await caughtUp();
@@ -172,7 +173,7 @@ export class SchoolYear {
       (isBack ? undone : retained).add(user);
     });
     await forEachConcurrently(year.grants.filter(isSelected), async ({ user, id: grant, amount, next }) => {
-      if (!isBooked(grant as CommandId)) return;
+      if (!findBooking(grant as CommandId)) return;
       const taken = { user, amount: money(amount), next, zone, reason: "import undone" };
       const outcome = await accounting.execute({
         name: "take-back-grant",
@@ -202,8 +203,10 @@ export class SchoolYear {
    * Returns the command id for giving a user this school year's free credit, or undefined if they already
    * have it.
    */
-  #grantIdFor = (user: UserId, until: string): string | undefined =>
-    nextCreditCommandId(this.#deps.isBooked, `year.${until}.${user}`);
+  #grantIdFor(user: UserId, until: string): string | undefined {
+    const { id, booking } = findCurrentBooking(this.#deps, `year.${until}.${user}`);
+    return booking ? undefined : id;
+  }
 
   async #recordOf(
     preview: YearPreview,

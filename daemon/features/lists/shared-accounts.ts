@@ -22,6 +22,7 @@ import {
   type RefusedCell,
 } from "../../runtime/sheets/table.ts";
 import type { LongWork } from "../../domain/long-work.ts";
+import { readRowAmount } from "./credit-sums.ts";
 
 export const accountFields = [
   "name",
@@ -98,6 +99,7 @@ export type AccountProblem =
   | "kept-budget"
   | "kept-quota"
   | "debt"
+  | "no-limit"
   | "not-now";
 
 export type AccountRemark = RefusedCell<AccountProblem>;
@@ -106,6 +108,8 @@ export interface AccountList {
   readonly table: ImportTable<AccountField>;
   readonly accounts: readonly SharedAccount[];
   readonly refused: readonly AccountRemark[];
+  /** The balance in each row, also in the refused ones. It is undefined where it cannot be read. */
+  readonly amounts: readonly (number | undefined)[];
 }
 
 /** Parses a list of shared accounts. `chosen` is the operator's choice of field for each column, in order. */
@@ -130,15 +134,17 @@ export function* parseAccountList(
   const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
   const accounts = new Map<string, SharedAccount>();
   const refused: AccountRemark[] = [];
+  const amounts: (number | undefined)[] = [];
   for (const row of table.rows) {
     yield;
     const parsed = findMisplacedCell(table, row, ["credit"]) ?? parseAccountRow(table, row, currency);
     const before = "why" in parsed ? undefined : accounts.get(foldForSearch(parsed.name));
+    amounts.push("why" in parsed ? readRowAmount(table, row, currency, parsed.why) : parsed.credit);
     if ("why" in parsed) refused.push(parsed);
     else if (before) refused.push({ row: row.row, why: "twice", what: String(before.row) });
     else accounts.set(foldForSearch(parsed.name), parsed);
   }
-  return { table, accounts: [...accounts.values()], refused };
+  return { table, accounts: [...accounts.values()], refused, amounts };
 }
 
 const maxNameLength = 64;

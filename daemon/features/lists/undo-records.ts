@@ -3,6 +3,7 @@ import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { isSubScope } from "../../domain/access/role-permissions.ts";
 import type { Refill } from "../../domain/limits/budget.ts";
+import { sumBy } from "../../domain/sum.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { Money } from "../../domain/money/money.ts";
@@ -13,7 +14,7 @@ import type { PrintCode, RoleScope, User } from "../../domain/people/user.ts";
 import { readLongJsonFile, replaceLongJsonFile } from "../../runtime/long-json-file.ts";
 import { importFields } from "./import-fields.ts";
 import type { CreditTerms } from "../credit/index.ts";
-import type { ImportedCredit } from "./opening-credit.ts";
+import type { ImportedCredit } from "./credit-import.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 
 /**
@@ -28,7 +29,7 @@ export interface ImportRecord {
   readonly codes?: readonly CodeChange[];
   /** Existing users who got their first PIN. Absent in imports recorded by older versions. */
   readonly pins?: readonly UserId[];
-  /** The opening balances that were booked. Absent in imports recorded by older versions. */
+  /** The amounts that were to be booked. Absent in imports recorded by older versions. */
   readonly credits?: readonly ImportedCredit[];
   /** How they were booked. Absent in imports recorded by older versions, which booked corrections. */
   readonly terms?: CreditTerms;
@@ -82,6 +83,8 @@ export interface PastImport {
   readonly changed: number;
   /** How many departments or activities were imported. Absent for an import of users. */
   readonly units?: number;
+  /** The sum that the import set out to book. Absent if it had no amounts. */
+  readonly credit?: number;
   /** True if the import was interrupted. */
   readonly partial: boolean;
 }
@@ -165,6 +168,7 @@ export class ImportRecords {
         added: record.added.length,
         changed: changed.size,
         ...defined({ units: record.units?.length }),
+        ...(record.credits?.length ? { credit: sumBy(record.credits, ({ amount }) => amount) } : {}),
         partial: record.ended !== true,
       });
     }

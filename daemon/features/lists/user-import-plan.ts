@@ -83,6 +83,13 @@ export type RowProblem =
   | "alias-twice"
   | "credit-refused"
   | "debt-not-carried"
+  | "other-opening"
+  | "source-credit-once"
+  | "same-amount"
+  | "credit-of-leaver"
+  | "credit-account-gone"
+  | "credit-too-large"
+  | "credit-not-now"
   | "card-twice"
   | "card-taken"
   | "card-withheld" // a source's card is another user's, or one too many
@@ -112,8 +119,6 @@ export interface ImportPlan {
   readonly unchanged: number;
   /** The rows that change nothing. */
   readonly same: readonly PersonRow[];
-  /** All accepted rows that have a credit. */
-  readonly credited: readonly PersonRow[];
   readonly refused: readonly RefusedRow[];
 }
 
@@ -141,7 +146,6 @@ export async function planImport(
   const refused = [] as RefusedRow[];
   const logins = new Map<string, number>();
   const cards = new Map<string, number>();
-  const credited: PersonRow[] = [];
   const same: PersonRow[] = [];
   for await (const each of rowsInTurns(list.rows)) {
     const identity = identities.get(each.row);
@@ -161,13 +165,12 @@ export async function planImport(
     const person = parsed as PersonRow;
     logins.set(person.login, person.row);
     for (const card of person.cards) cards.set(card, person.row);
-    if (person.credit) credited.push(person);
     const user = people.byLogin(person.login);
     if (!user) added.push(person);
     else if (isChange(user, person, people)) changed.push({ user, to: person });
     else same.push(person);
   }
-  return { added, changed, unchanged: same.length, same, credited, refused };
+  return { added, changed, unchanged: same.length, same, refused };
 }
 
 /**

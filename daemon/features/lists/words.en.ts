@@ -1,5 +1,6 @@
 // All English texts of imported lists.
 import { imports } from "./words/imports.en.ts";
 import { listReading } from "./words/list-reading.en.ts";
+import { listedCredit } from "./words/listed-credit.en.ts";
 
-export const words = { ...imports, ...listReading };
+export const words = { ...imports, ...listReading, ...listedCredit };

@@ -16,6 +16,12 @@ export const toImportChoices = ({
   ...rest,
 });
 
+/** Returns the reason that statements show for the credit in a list. */
+export const sayCreditReason = ({ from, creditAs }: ImportQuery, language: Language): string =>
+  from === "list" && (creditAs === "taken" || creditAs === "offered")
+    ? say(language, `import.reason.${creditAs}`)
+    : say(language, `import.opening.${from}`);
+
 /** Converts the query to the options of a new school year. Refuses credit that has no expiry date. */
 export function toYearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
   const { group, leave: leaveAt, amount, until, pages, span, ...others } = query;

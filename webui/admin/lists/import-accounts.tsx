@@ -12,6 +12,7 @@ import { useWords } from "../../shared/words.tsx";
 import { quotaSpans } from "../who-may-what/quotas.tsx";
 import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { CreditSums } from "./credit-sums.tsx";
 
 const fields = [
   "name",
@@ -83,30 +84,10 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
             ]}
             change={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
           />
-          <BudgetTotals {...data} />
+          <CreditSums answer={data} texts="import.accounts.credit" />
           <ImportSummary preview={data} asked={choices} kind={kind} close={close} />
         </>
       )}
-    </Stack>
-  );
-}
-
-/**
- * Shows the total credit in the imported file, and the sum of all budgets before and after the import. The
- * difference between the two sums must equal the file's total.
- */
-function BudgetTotals({ credit }: Pick<AccountsPreview, "credit">) {
-  const { say, money } = useWords();
-  return (
-    <Stack gap={4}>
-      {(
-        ["import.credit.listed", "import.accounts.credit.before", "import.accounts.credit.after"] as const
-      ).map((key) => (
-        <Group key={key} justify="space-between">
-          <Text>{say(key)}</Text>
-          <Text className="figures">{money(credit[key.replace(/.*\./, "") as keyof typeof credit])}</Text>
-        </Group>
-      ))}
     </Stack>
   );
 }

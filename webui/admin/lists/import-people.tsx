@@ -15,16 +15,30 @@ import { ListUpload } from "../parts/list-upload.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { ChosenList } from "./chosen-list.tsx";
-import { type ListImporting, ListReview, useListImport } from "./list-import.tsx";
+import { CreditSums } from "./credit-sums.tsx";
+import { type ImportResult, type ListImporting, ListReview, useListImport } from "./list-import.tsx";
 import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
 
-/** Ends an import. With `logins`, their slips come next. */
-type Finish = (logins?: readonly string[]) => void;
+/** Ends an import. With `logins`, their slips come next. A result that differs from its preview stays on show. */
+type Finish = (logins: readonly string[] | undefined, differing: ImportResult | undefined) => void;
 
 export function UserImport({ close }: { readonly close: () => void }) {
   const [list, setList] = useState<Blob>();
   const [slipsFor, setSlipsFor] = useState<readonly string[]>();
-  const finish: Finish = (logins) => (logins ? setSlipsFor(logins) : close());
+  const [result, setResult] = useState<ImportResult>();
+  const finish: Finish = (logins, differing) => {
+    setSlipsFor(logins);
+    setResult(differing);
+    if (!logins && !differing) close();
+  };
+  if (result)
+    return (
+      <Stack>
+        <CreditSums answer={result} isDone />
+        <RefusedRows rows={result.refused} />
+        {slipsFor && <SlipsForm logins={slipsFor} />}
+      </Stack>
+    );
   if (slipsFor) return <SlipsForm logins={slipsFor} />;
   if (list) return <ListImport list={list} back={() => setList(undefined)} finish={finish} />;
   return (
@@ -61,7 +75,7 @@ function ListImport(props: { readonly list: Blob; readonly back: () => void; rea
 
 /** Lists the imports that can still be undone, including those that were interrupted. */
 export function PastImports() {
-  const { say } = useWords();
+  const { say, money } = useWords();
   const { data } = useApi("GET /api/v1/imports", { refetchInterval: 5_000 });
   const { mutate, error, isPending, variables } = useApiAction(
     "DELETE /api/v1/imports/{import}",
@@ -73,7 +87,7 @@ export function PastImports() {
     <Stack gap="xs" component="section" aria-label={say("import.past")}>
       <Text fw={550}>{say("import.past")}</Text>
       {pins > 0 && <Text role="status">{say("import.pins", { n: pins })}</Text>}
-      {imports.map(({ id, at, added, changed, units, partial }) => (
+      {imports.map(({ id, at, added, changed, units, credit, partial }) => (
         <Group key={id} justify="space-between" wrap="nowrap">
           <div>
             <RelativeTime at={at} />
@@ -81,6 +95,7 @@ export function PastImports() {
               {units === undefined
                 ? say("import.past.counts", { added, changed })
                 : say("import.accounts.past", { n: units })}
+              {credit !== undefined && ` · ${say("import.past.credit", { amount: money(credit) })}`}
               {partial && ` · ${say("import.past.partial")}`}
             </Text>
           </div>
@@ -105,9 +120,13 @@ function ImportSummary({
 }) {
   const { say, money } = useWords();
   const showToast = useToast();
-  const { added, changed, unchanged, refused, refusedInAll } = preview;
+  const { added, changed, unchanged, refused, refusedInAll, credit, credited = 0 } = preview;
   const { mutate, error, isPending, variables } = useAction((_withSlips: boolean) => importing.run(), {
-    onSuccess: (result, withSlips) => finish(withSlips ? result.logins : undefined),
+    onSuccess: (result, withSlips) =>
+      finish(
+        withSlips ? result.logins : undefined,
+        result.credited === preview.credited ? undefined : result,
+      ),
     toast: (result) => ({
       sentence: [
         say("import.done", { added: result.added, changed: result.changed }),
@@ -130,27 +149,29 @@ function ImportSummary({
     }),
   });
   const isReady = importing.isReady && !isPending;
-  const changesCredit = preview.credit !== undefined && preview.credit.after !== preview.credit.before;
   const counts = [
     added > 0 ? say("import.added", { n: added }) : undefined,
     changed > 0 ? say("import.changed", { n: changed }) : undefined,
-    unchanged > 0 ? say("import.unchanged", { n: unchanged }) : undefined,
+    unchanged > 0 && !credit ? say("import.unchanged", { n: unchanged }) : undefined,
+    credited > 0 ? say("import.credit.count", { n: credited }) : undefined,
   ].filter((each) => each !== undefined);
   return (
     <>
       <Text fw={550} role="status">
-        {added + changed === 0 && refusedInAll === 0 ? say("import.nothing") : counts.join(" · ")}
+        {added + changed + refusedInAll === 0 && !credit ? say("import.nothing") : counts.join(" · ")}
       </Text>
       <RefusedRows rows={refused} count={refusedInAll} />
       <ProblemNotice error={error} />
       <Group>
         <Button
           leftSection={<IconUsersPlus size={18} aria-hidden />}
-          disabled={!isReady || (added + changed === 0 && !changesCredit)}
+          disabled={!isReady || added + changed + credited === 0}
           loading={isPending && !variables}
           onClick={() => mutate(false)}
         >
-          {say("import.go", { n: added + changed })}
+          {credit && added + changed === 0
+            ? say("import.credit.go", { amount: money(credit.booked) })
+            : say("import.go", { n: added + changed })}
         </Button>
         <Button
           variant="default"

@@ -1,20 +1,22 @@
 // The review and the import of a list of people, for the console's drawer and for the setup wizard.
-import { Group, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import type { Answer } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
+import { TextField } from "../../shared/form.tsx";
 import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
 import { useListPreview } from "./chosen-list.tsx";
+import { CreditSums } from "./credit-sums.tsx";
 import { ListReading, ModelListLink, type ReadingQuery } from "./list-reading.tsx";
 import { type CreditChoice, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
 import { ListedPeople } from "./listed-people.tsx";
 
 const products = ["gespage", "papercut", "list"] as const;
 type Product = (typeof products)[number];
+
+const isNewMoney = ({ creditAs }: CreditChoice): boolean => creditAs === "taken" || creditAs === "offered";
 
 export type ImportResult = Answer<"POST /api/v1/imports">;
 
@@ -23,13 +25,15 @@ export type ImportResult = Answer<"POST /api/v1/imports">;
  * and puts its people into `group` unless that is empty.
  */
 export function useListImport(list: Blob, group: string) {
-  const form = useFields<{ reading: ReadingQuery; from: Product; credit: CreditChoice }>({
+  const form = useFields<{ reading: ReadingQuery; from: Product; credit: CreditChoice; again: string }>({
     reading: {},
     from: "list",
     credit: {},
+    again: "",
   });
   const { reading, from, credit } = form.values;
-  const choices = { ...reading, from, creditAs: credit.creditAs, group: group.trim() || undefined };
+  const again = (isNewMoney(credit) && form.values.again.trim()) || undefined;
+  const choices = { ...reading, from, again, creditAs: credit.creditAs, group: group.trim() || undefined };
   const { previewed, isCurrent, error } = useListPreview(list, choices);
   const preview = previewed?.preview;
   return {
@@ -56,7 +60,7 @@ export function ListReview({
   readonly children?: ReactNode;
 }) {
   const { form, preview, error } = importing;
-  const { reading, from, credit } = form.values;
+  const { reading, credit } = form.values;
   const shown = preview && {
     preview,
     query: reading,
@@ -73,7 +77,7 @@ export function ListReview({
           {(preview.credit ?? credit.creditAs) && (
             <ListedCreditInput choice={credit} change={form.set("credit")} />
           )}
-          {preview.credit && <CreditTotals credit={preview.credit} from={from} choose={form.set("from")} />}
+          {preview.credit && <CreditReview importing={importing} />}
           <ListedPeople {...shown} />
         </>
       )}
@@ -81,17 +85,11 @@ export function ListReview({
   );
 }
 
-/**
- * Asks which product the imported list of users comes from. For comparison, it also shows the total credit in
- * the imported list, and the total credit of all users before and after the import.
- */
-function CreditTotals(props: {
-  readonly credit: NonNullable<ImportPreview["credit"]>;
-  readonly from: Product;
-  readonly choose: (from: Product) => void;
-}) {
-  const { credit, from, choose } = props;
-  const { say, money } = useWords();
+/** Asks which product the credit comes from, shows its sums, and offers to book an equal list again. */
+function CreditReview({ importing: { form, preview } }: { readonly importing: ListImporting }) {
+  const { say } = useWords();
+  const { from, credit, again } = form.values;
+  const asksOccasion = isNewMoney(credit) && (again !== "" || Boolean(preview?.bookedAlready?.length));
   return (
     <>
       <SelectField
@@ -99,16 +97,16 @@ function CreditTotals(props: {
         description={say("import.from.hint")}
         value={from}
         data={products.map((value) => ({ value, label: say(`import.from.${value}`) }))}
-        change={choose}
+        change={form.set("from")}
       />
-      <Stack gap={4}>
-        {(["listed", "before", "after"] as const).map((sum) => (
-          <Group key={sum} justify="space-between">
-            <Text>{say(`import.credit.${sum}`)}</Text>
-            <Text className="figures">{money(credit[sum])}</Text>
-          </Group>
-        ))}
-      </Stack>
+      {preview && credit.creditAs && <CreditSums answer={preview} />}
+      {asksOccasion && (
+        <TextField
+          label={say("import.credit.again")}
+          description={say("import.credit.again.hint")}
+          {...form.bind("again")}
+        />
+      )}
     </>
   );
 }

@@ -37,7 +37,7 @@ const fields = [
 
 /** The operator's choices, as the fields of the request's query. What is absent is left to the box. */
 export type ReadingQuery = Readonly<
-  Partial<Record<"columns" | "headerRow" | "sheet" | "dates" | "logins" | "same", string>>
+  Partial<Record<"columns" | "headerRow" | "sheet" | "dates" | "logins" | "same" | "creditAs", string>>
 >;
 
 export interface ReadingProps {

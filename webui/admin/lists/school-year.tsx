@@ -19,6 +19,7 @@ import { GroupInput } from "../parts/unit-input.tsx";
 import { ChosenList } from "./chosen-list.tsx";
 import { PastImports } from "./import-people.tsx";
 import { ListReading, ModelListLink, peopleFileTypes, type ReadingQuery } from "./list-reading.tsx";
+import { CreditSums } from "./credit-sums.tsx";
 import { ListedPeople } from "./listed-people.tsx";
 import { type CreditChoice, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -184,6 +185,12 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
   const { say, count } = useWords();
   const form = useFields({ choice: {} as CreditChoice });
   const { choice } = form.values;
+  const reread = (next: ReadingQuery): void =>
+    change({ ...next, ...(choice.creditAs && { creditAs: choice.creditAs }) });
+  const choose = (next: CreditChoice): void => {
+    form.setValues({ choice: next });
+    if (next.creditAs && next.creditAs !== choice.creditAs) change({ ...query, creditAs: next.creditAs });
+  };
   const begin = useAction(() =>
     uploadList("POST /api/v1/school-year", list, {
       ...query,
@@ -200,8 +207,8 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
   ] as const;
   return (
     <Section title={say("year.changes")}>
-      {!begin.data && <ListReading preview={preview} query={query} change={change} />}
-      {!begin.data && <ListedPeople preview={preview} query={query} change={change} />}
+      {!begin.data && <ListReading preview={preview} query={query} change={reread} />}
+      {!begin.data && <ListedPeople preview={preview} query={query} change={reread} />}
       <Text fw={550}>{counts.map(([name, n]) => `${name} : ${count(n)}`).join(" · ")}</Text>
       <TotalsTable before={before} after={after} />
       {preview.leaving.length > 0 && (
@@ -211,7 +218,8 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
         </Hint>
       )}
       <RefusedRows rows={refused} count={Math.max(preview.refusedInAll, refused.length)} />
-      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={form.set("choice")} />}
+      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={choose} />}
+      {choice.creditAs && <CreditSums answer={begin.data ?? preview} isDone={begin.isSuccess} />}
       <Group>
         {begin.data ? (
           !undo.data && (

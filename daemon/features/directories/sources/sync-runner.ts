@@ -56,7 +56,7 @@ import {
   withoutReplacements,
 } from "./sync-plan.ts";
 import { type DueRun, dueRun } from "./sync-schedule.ts";
-import { creditId, type RunContext, setUnitTitles, syncPerson } from "./sync-writes.ts";
+import { creditId, listUnbookedCredit, type RunContext, setUnitTitles, syncPerson } from "./sync-writes.ts";
 
 export interface SourceRunsDeps extends OpeningDeps, Pick<Core, "box" | "log"> {
   /** The folder of the list files that serve as sources. */
@@ -188,7 +188,7 @@ export class SourceRuns {
     list: Omit<ListToRead, "known">,
     document?: AsyncIterable<Uint8Array>,
   ): Promise<{ readonly credits: readonly Money[]; readonly changes: readonly TermsChange[] }> {
-    const { accounting, isBooked } = this.#deps;
+    const { accounting, findBooking } = this.#deps;
     const { source } = list;
     const { known } = await loadKnownUsers(this.#deps, source);
     const pages = document
@@ -203,7 +203,7 @@ export class SourceRuns {
         if (waiting) changes.push({ after: waiting });
         const amount = person?.credit;
         const user = known.get(person?.id ?? "")?.user;
-        if (amount !== undefined && amount > 0 && !(user && isBooked(creditId(source, user))))
+        if (amount !== undefined && amount > 0 && !(user && findBooking(creditId(source, user))))
           due.push(amount);
         if (person)
           changes.push({
@@ -421,7 +421,12 @@ export class SourceRuns {
         return { comparison, known, units, sender, marker, titles, isWhole, sheets };
       }
       const level = this.#deps.accounting.query({ name: "level" });
-      for await (const person of inTurns(value)) comparison.add(limitToLevel(person, level));
+      for await (const checked of inTurns(value)) {
+        comparison.add(limitToLevel(checked, level));
+        const { person } = checked;
+        const user = person && known.get(person.id)?.user;
+        if (user) comparison.problems.push(...listUnbookedCredit(this.#deps, source.name, person, user));
+      }
       this.#progress.set(source.name, { read: comparison.read, done: 0 });
       if (this.#isStopped) return { problem: "broken-off" };
     }

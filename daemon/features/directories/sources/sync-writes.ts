@@ -9,7 +9,14 @@ import type { Clock } from "../../../runtime/clock.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { bookCredit, type CreditTerms } from "../../credit/index.ts";
-import { canBook, type ImportedPins, lacksRight, type RowProblem, rowProblemOf } from "../../lists/index.ts";
+import {
+  type BookedCredit,
+  canBook,
+  type ImportedPins,
+  lacksRight,
+  type RowProblem,
+  rowProblemOf,
+} from "../../lists/index.ts";
 import type { Command } from "../../../state/commands.ts";
 import type { User } from "../../../domain/people/user.ts";
 import type { FoundPerson, PersonProblem } from "./source-person.ts";
@@ -18,7 +25,7 @@ import { deriveUserId } from "./person-id.ts";
 import type { ChangedPerson } from "./sync-plan.ts";
 import { listWithheld } from "./withheld-values.ts";
 
-export interface SyncWriteDeps {
+export interface SyncWriteDeps extends Pick<BookedCredit, "findBooking"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "codeIndex" | "seal" | "unseal" | "mac">;
   readonly pins: Pick<ImportedPins, "add">;
@@ -28,8 +35,6 @@ export interface SyncWriteDeps {
    */
   readonly language: () => Language;
   readonly clock: Clock;
-  /** Says whether the command with this id has been booked in the ledger. */
-  readonly isBooked: (id: CommandId) => boolean;
 }
 
 export interface RunContext {
@@ -45,6 +50,17 @@ export interface RunContext {
 
 export const creditId = (source: SourceName, user: UserId): CommandId =>
   `opening.source.${source}.${user}` as CommandId;
+
+/** Names a row whose amount differs from the one that the source has given this user. It is never booked. */
+export function listUnbookedCredit(
+  { findBooking }: SyncWriteDeps,
+  source: SourceName,
+  { row, login, credit }: FoundPerson,
+  user: UserId,
+): readonly PersonProblem[] {
+  const given = credit ? findBooking(creditId(source, user)) : undefined;
+  return given && given.amount !== credit ? [{ row, why: "source-credit-once", what: login }] : [];
+}
 
 /** Adds or updates one user. Returns undefined if refused. Each refusal is reported. */
 export async function syncPerson(
@@ -126,7 +142,7 @@ async function giveSecretsAndCredit(
     // The id is built from the source and the user, so the balance is booked once, whatever the list says later.
     const id = creditId(source, user);
     const reason = say(language(), "import.opening.list");
-    if (deps.isBooked(id)) return refusals;
+    if (deps.findBooking(id)) return refusals;
     if (!canBook(terms, credit)) {
       report({ row, why: "debt-not-carried", what: login });
       return refusals;

@@ -11,20 +11,21 @@ import {
 } from "../../../cli/declare.ts";
 import { formatSkippedInput, readFileArgument } from "../../../cli/list-files.ts";
 import { spans } from "../../../domain/calendar.ts";
-import { creditOptions } from "../../credit/cli.ts";
+import { creditProducts } from "../import-fields.ts";
 import { accountUnits } from "../shared-accounts.ts";
 import { formatReading, readingOptions, sendList, writeModelList } from "./list-reading.ts";
+import { formatListedCredit, listedCreditOptions } from "./listed-credit.ts";
 import { importWithSlips, slipOptions } from "./slips.ts";
 
 export const importCommand = command("import [file]", {
   options: {
     file: text("cli.option.list"),
-    ...creditOptions,
+    ...listedCreditOptions,
     ...readingOptions,
     ...slipOptions,
     group: text("cli.option.list-group"),
     model: text("cli.option.list-model"),
-    from: choice(["list", "gespage", "papercut"], "cli.option.credit-from"),
+    from: choice(creditProducts, "cli.option.credit-from"),
     accounts: choice(accountUnits, "cli.option.accounts").as("kind"),
     period: choice(spans, "cli.option.accounts-period").bare().as("span"),
     "dry-run": dryRunOption,
@@ -51,20 +52,19 @@ async function importList(
   dryRun: boolean,
   query: Fields<"POST /api/v1/imports">,
 ): Promise<Output> {
-  const { client, say, money } = context;
+  const { client, say } = context;
   const request = { document: await readFileArgument(file), query };
   const preview = () => client.call("POST /api/v1/imports/preview", request);
   const value = dryRun
     ? await sendList(context, preview, preview)
     : await sendList(context, () => client.call("POST /api/v1/imports", request), preview);
-  const { credit } = value;
+  const { added, changed, credited } = value;
   const lines = [
     formatReading(context, value),
-    say(dryRun ? "cli.import.would" : "cli.import.done", value),
-    credit &&
-      (["listed", "before", "after"] as const).map(
-        (sum) => `${say(`import.credit.${sum}`)}: ${money(credit[sum])}`,
-      ),
+    credited === undefined
+      ? say(dryRun ? "cli.import.would" : "cli.import.done", value)
+      : say("cli.import.credited", { added, changed, credited }),
+    formatListedCredit(context, value, { dryRun }),
     "pins" in value && value.pins > 0 && say("import.pins", { n: value.pins }),
     formatSkippedInput(say, value.refused, value.ignored),
   ];
@@ -72,11 +72,12 @@ async function importList(
 }
 
 async function importAccounts(
-  { client, say, money }: Context,
+  context: Context,
   file: string,
   dryRun: boolean,
   query: Fields<"POST /api/v1/imports/accounts">,
 ): Promise<Output> {
+  const { client, say } = context;
   const request = { document: await readFileArgument(file), query };
   const value = await client.call(`POST /api/v1/imports/accounts${dryRun ? "/preview" : ""}`, request);
   const { members, unlimited, credit } = value;
@@ -84,15 +85,13 @@ async function importAccounts(
     say(dryRun ? "cli.import.would" : "cli.import.done", value),
     say("import.accounts.members", { n: members }),
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
-    `${say("import.credit.listed")}: ${money(credit.listed)}`,
-    `${say("import.accounts.credit.before")}: ${money(credit.before)}`,
-    `${say("import.accounts.credit.after")}: ${money(credit.after)}`,
+    formatListedCredit(context, { credit }, { dryRun, texts: "import.accounts.credit" }),
     formatSkippedInput(say, value.refused, value.ignored),
   ];
   return { value, lines };
 }
 
-async function listPastImports({ client, say, list }: Context): Promise<Output> {
+async function listPastImports({ client, say, list, money }: Context): Promise<Output> {
   const { imports, pins } = await client.call("GET /api/v1/imports");
   const table = list(imports, "cli.import.none", [
     [{ text: "id" }, "id"],
@@ -102,6 +101,7 @@ async function listPastImports({ client, say, list }: Context): Promise<Output> 
       ({ units, ...counts }) =>
         units === undefined ? say("import.past.counts", counts) : say("import.accounts.past", { n: units }),
     ],
+    ["", ({ credit }) => credit !== undefined && say("import.past.credit", { amount: money(credit) })],
     ["", ({ partial }) => partial && say("import.past.partial")],
   ]);
   return { value: imports, lines: [table, pins > 0 && say("import.pins", { n: pins })] };

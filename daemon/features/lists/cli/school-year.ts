@@ -3,14 +3,14 @@
 import { amount, command, dryRunOption, text, upload } from "../../../cli/declare.ts";
 import { formatSkippedInput } from "../../../cli/list-files.ts";
 import { parseUntil } from "../../../cli/until.ts";
-import { creditOptions } from "../../credit/cli.ts";
 import { formatReading, readingOptions, sendList } from "./list-reading.ts";
+import { formatListedCredit, listedCreditOptions } from "./listed-credit.ts";
 import { importWithSlips, slipOptions } from "./slips.ts";
 
 export const schoolYearCommand = command("school-year <file>", {
   options: {
     file: upload("cli.option.list"),
-    ...creditOptions,
+    ...listedCreditOptions,
     ...readingOptions,
     ...slipOptions,
     group: text("cli.option.year-group").required(),
@@ -35,6 +35,7 @@ export const schoolYearCommand = command("school-year <file>", {
         say("cli.import.would", value),
         `${say("year.leavers")}: ${"leavers" in value ? value.leavers : value.left}`,
         sums,
+        formatListedCredit(context, value, { dryRun }),
         formatSkippedInput(say, value.refused),
       ];
       return { value, lines };

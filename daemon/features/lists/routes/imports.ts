@@ -7,22 +7,13 @@ import { ignoredColumns, refusedRow } from "../../../http/schemas/list-files.ts"
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { lastDay } from "../../credit/routes.ts";
 import { priceFields } from "../../printers/routes.ts";
-import { importFields } from "../import-fields.ts";
+import { creditProducts, importFields } from "../import-fields.ts";
 import { readingAnswer, readingQuery } from "./list-reading.ts";
+import { creditAnswer, creditSums } from "./listed-credit.ts";
 import { accountFields, accountUnits } from "../shared-accounts.ts";
 
 const field = z.enum(importFields);
 export type ImportFieldName = z.output<typeof field>;
-
-const credit = z
-  .object({ listed: moneyOut, before: moneyOut, after: moneyOut })
-  .exactOptional()
-  .meta(
-    note(
-      "Total credit of the users who have some in the list: as listed, and on their accounts before and after",
-      "crédit total des personnes qui en ont dans la liste : selon la liste, et sur leurs comptes avant et après",
-    ),
-  );
 
 export const creditAs = z
   .enum(creditOrigins)
@@ -64,7 +55,7 @@ export const importPreview = z
       )
       .exactOptional(),
     ignored: ignoredColumns,
-    credit,
+    ...creditAnswer,
     ...readingAnswer,
   })
   .meta({ id: "ImportPreview" });
@@ -82,16 +73,28 @@ export const importQuery = z.strictObject({
     .transform((text) => text.split(",").map((each) => field.safeParse(each).data))
     .exactOptional(),
   from: z
-    .enum(["list", "gespage", "papercut"])
+    .enum(creditProducts)
     .default("list")
     .meta(
       note(
-        "The product that the credit comes from; each user is credited once per product",
-        "produit d'origine du crédit ; chaque personne est créditée une fois par produit",
+        "The product that the credit comes from; each user is credited once per product. With `list`, payments and gifts are booked once per list",
+        "produit d'origine du crédit ; chaque personne est créditée une fois par produit. Avec `list`, paiements et cadeaux sont enregistrés une fois par liste",
       ),
     ),
   creditAs,
   creditUntil: lastDay,
+  again: z
+    .string()
+    .trim()
+    .min(1)
+    .max(64)
+    .exactOptional()
+    .meta(
+      note(
+        "Books a list that equals an earlier one, once for this name, such as `2027-03`",
+        "enregistre une liste identique à une précédente, une fois pour ce nom, comme `2027-03`",
+      ),
+    ),
   ...readingQuery,
 });
 
@@ -142,14 +145,7 @@ const accountCounts = {
   /** Refused rows, including rows that were only partly imported. */
   refused: z.array(refusedRow),
   ignored: ignoredColumns,
-  credit: z
-    .object({ listed: moneyOut, before: moneyOut, after: moneyOut })
-    .meta(
-      note(
-        "Sums of the accounts: in the list, and of their budgets before and after",
-        "sommes des comptes : dans la liste, et de leurs budgets avant et après",
-      ),
-    ),
+  credit: creditSums,
 };
 
 export const accountsPreview = z
@@ -244,7 +240,7 @@ export const importRoutes = defineRoutes("people", {
             "codes PIN préparés en arrière-plan, un cinquième de seconde chacun",
           ),
         ),
-      credit,
+      ...creditAnswer,
       ...readingAnswer,
     }),
     document,
@@ -318,6 +314,9 @@ export const importRoutes = defineRoutes("people", {
                 "départements ou activités, pour un import de comptes partagés",
               ),
             ),
+          credit: moneyOut
+            .exactOptional()
+            .meta(note("The sum that the import set out to book", "somme que l'import devait enregistrer")),
           partial: z
             .boolean()
             .meta(

@@ -6,6 +6,7 @@ import { refusedRow } from "../../../http/schemas/list-files.ts";
 import { groupName, moneyOut } from "../../../http/schemas/shapes.ts";
 import { importPreview, importQuery, listedLogins } from "./imports.ts";
 import { readingAnswer } from "./list-reading.ts";
+import { creditAnswer } from "./listed-credit.ts";
 
 const document = ["application/octet-stream"] as const;
 const positive = z.coerce.number().int().min(1);
@@ -84,6 +85,7 @@ const result = z
     ...counts,
     left: z.int(),
     logins: listedLogins,
+    ...creditAnswer,
     ...readingAnswer,
   })
   .meta({ id: "SchoolYear" });

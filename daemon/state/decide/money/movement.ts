@@ -13,8 +13,13 @@ import { listSlices } from "../../../domain/money/copier-slice.ts";
 import type { Grant } from "../../../domain/money/grant.ts";
 import { type RowId, type UserId, userAccount } from "../../../domain/ids.ts";
 import type { MoneyRow } from "../../../domain/money/ledger.ts";
-import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
-import { contraAccountOf, type MovementChoice, movements } from "../../../domain/money/movement.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import {
+  contraAccountOf,
+  type MovementChoice,
+  maxMovementAmount,
+  movements,
+} from "../../../domain/money/movement.ts";
 import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { sumBy } from "../../../domain/sum.ts";
@@ -26,9 +31,6 @@ import { contraLeg, customerLeg, toRowUserFields } from "./legs.ts";
 import { clearLowCreditMessages } from "../reports/notifications.ts";
 import { countObserverTakings } from "../boxes/observers.ts";
 import { reclaimWriteOff } from "./write-offs.ts";
-
-/** Maximum amount of one movement (10,000.00), to catch typing mistakes. */
-const maxMovementAmount = money(10_000 * currencyUnit);
 
 /**
  * How much of the user's own money (paid in, not granted) a debit is allowed to take. `payable` allows only

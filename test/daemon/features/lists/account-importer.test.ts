@@ -19,6 +19,7 @@ import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
 import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
 import { openBooksFixture } from "../../books/books-fixture.ts";
 import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
+import { fakeBookedCredit } from "../../../fakes/booked-credit.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const list = (rows: readonly string[]) =>
@@ -91,9 +92,8 @@ async function setUp(t: TestContext) {
       pins,
       records,
       zone: "UTC",
-      isBooked: () => false,
+      ...fakeBookedCredit(() => []),
       hasPrintedSince: () => false,
-      caughtUp: async () => undefined,
     }),
     of: (login: string) => accounting.query({ name: "user-by-login", login }),
     budgets: () =>
@@ -128,7 +128,20 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
   const { added, members, unlimited, credit } = looked;
   assert.deepEqual(
     [added, members, unlimited, credit],
-    [4, 3, 1, { listed: 1_435_000, before: 0, after: 1_555_000 }],
+    [
+      4,
+      3,
+      1,
+      {
+        listed: 1_455_000,
+        booked: 1_555_000,
+        already: 0,
+        refused: -100_000,
+        unreadable: 1,
+        before: 0,
+        after: 1_555_000,
+      },
+    ],
   );
   assert.deepEqual(looked.gifts, { amount: 1_555_000, unlimited: true });
   assert.deepEqual(budgets(), [], "looking changes nothing");
@@ -168,8 +181,8 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
   const again = await accounts.preview(list(exported), choices);
   assert.ok(!isRefusal(again));
   assert.deepEqual(
-    [again.added, again.changed, again.unchanged, again.members, again.credit.after],
-    [0, 0, 4, 0, 1_555_000],
+    [again.added, again.changed, again.unchanged, again.members, again.credit.after, again.credit.already],
+    [0, 0, 4, 0, 1_555_000, 1_555_000],
   );
 
   assert.deepEqual(

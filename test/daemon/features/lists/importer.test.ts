@@ -16,6 +16,7 @@ import { systemClock as clock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
 import { ann, openBooksFixture } from "../../books/books-fixture.ts";
+import { fakeBookedCredit } from "../../../fakes/booked-credit.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const list = (text: string) =>
@@ -42,10 +43,8 @@ async function setUp(t: TestContext) {
   const data = await mkdtemp(join(tmpdir(), "quoin-import-"));
   const { accounting, close } = await openBooksFixture(data);
   const booked = {
-    isBooked: (id: string) =>
-      accounting.rows(Number.POSITIVE_INFINITY).some(({ row }) => row.id === `${id}/0`),
+    ...fakeBookedCredit(() => accounting.rows(Number.POSITIVE_INFINITY).map(({ row }) => row)),
     hasPrintedSince: () => false,
-    caughtUp: async () => undefined,
   };
   t.after(async () => {
     await stop();
@@ -167,15 +166,16 @@ test("importing users twice credits them once, and undo takes the credit back ex
   const gespage = { from: "gespage", reason: "Gespage" };
   const preview = await one.preview(list(export1), gespage);
   assert.ok("plan" in preview, JSON.stringify(preview));
-  assert.deepEqual(preview.credit, { listed: 10_125_000, before: 0, after: 10_125_000 });
+  const sums = { listed: 10_125_000, refused: 0, unreadable: 0, after: 10_125_000 };
+  assert.deepEqual(preview.credit?.sums, { ...sums, booked: 10_125_000, already: 0, before: 0 });
   const done = await one.run(list(export1), by, gespage);
   assert.ok("id" in done);
-  assert.deepEqual([done.credit, done.refused], [preview.credit, []]);
+  assert.deepEqual([done.credit?.sums, done.refused], [preview.credit?.sums, []]);
   assert.deepEqual([balance("ann"), balance("bob")], [125_000, 10_000_000]);
 
   const again = await one.run(list(export1), by, gespage);
   assert.ok("id" in again);
-  assert.deepEqual(again.credit, { listed: 10_125_000, before: 10_125_000, after: 10_125_000 });
+  assert.deepEqual(again.credit?.sums, { ...sums, booked: 0, already: 10_125_000, before: 10_125_000 });
 
   const bob = accounting.query({ name: "user-by-login", login: "bob" });
   assert.ok(bob);
@@ -209,7 +209,7 @@ test("PaperCut's user export has no headers and is read by column order", async 
     preview.columns.map(({ field }) => field),
     ["login", "credit", "limited", "name", "email", "department"],
   );
-  assert.equal(preview.credit?.after, 35_000);
+  assert.equal(preview.credit?.sums.after, 35_000);
 });
 
 test("Gespage's export is read by its headers, including aliases and release mode", async (t) => {

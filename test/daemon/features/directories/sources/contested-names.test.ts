@@ -44,7 +44,7 @@ async function setUp(t: TestContext) {
   await must({ name: "set-source", by, source: { name: source, kind: "directory" } });
   await must({ name: "begin-run", by, source, run: 1, box: "box" as BoxId, full: true });
   const deps = {
-    ...{ accounting, clock: systemClock, pins: { add: () => undefined }, isBooked: () => false },
+    ...{ accounting, clock: systemClock, pins: { add: () => undefined }, findBooking: () => undefined },
     secrets: { cardIndex: index, codeIndex: index, seal: index, mac: index, unseal: index },
     language: () => "en" as const,
   };

@@ -45,7 +45,7 @@ async function setUp(t: TestContext) {
     ...site,
     pins,
     folder,
-    isBooked: () => false,
+    findBooking: () => undefined,
     mayRead: true,
     http: testHttpClient(),
   });

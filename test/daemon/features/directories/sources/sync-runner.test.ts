@@ -19,6 +19,7 @@ import { baseOf, readerOf, readerPassword, startSlapd } from "../../../../fakes/
 import { needs } from "../../../../setup/tools.ts";
 import { testHttpClient } from "../../../../fakes/http-client.ts";
 import { openBooksFixture } from "../../../books/books-fixture.ts";
+import { fakeBookedCredit } from "../../../../fakes/booked-credit.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const school = "school" as SourceName;
@@ -45,7 +46,7 @@ async function setUp(t: TestContext) {
       accounting,
       pins,
       language: () => "en" as const,
-      isBooked: () => false,
+      ...fakeBookedCredit(() => accounting.rows(Number.POSITIVE_INFINITY).map(({ row }) => row)),
       secrets,
       box: "box" as BoxId,
       clock,
@@ -380,4 +381,11 @@ test("a user list synced as free credit grants its positive balances, and report
   assert.deepEqual([counts?.added, counts?.refused], [2, 1]);
   const credit = accounting.query({ name: "user-credit", user: named("amelie")?.id ?? assert.fail() });
   assert.deepEqual([credit?.own, credit?.balance], [0, 20_000]);
+});
+
+test("a synced list reports an amount that has changed since it was booked", async (t) => {
+  const { read } = await setUp(t);
+  await read("login;solde\namelie;2,00\npaul;3,00");
+  const { counts } = await read("login;solde\namelie;2,00\npaul;8,00");
+  assert.equal(counts?.refused, 1);
 });

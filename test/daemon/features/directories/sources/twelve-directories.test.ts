@@ -52,7 +52,7 @@ test("if one of twelve synced LDAP directories suddenly returns no users or only
     http: testHttpClient(),
     language: () => "en" as const,
     pins: { add: () => undefined },
-    isBooked: () => false,
+    findBooking: () => undefined,
     secrets: { cardIndex: index, codeIndex: index, seal: index, mac: index, unseal: (text) => text },
   });
   t.after(async () => {

@@ -138,7 +138,7 @@ export async function setUp(t: TestContext, preset: CloudPreset) {
   const runs = new SourceRuns({
     ...{ currency: "EUR", zone: "UTC", folder: data, box: "box" as BoxId, mayRead: true },
     ...{ accounting, clock, log: createLog({ level: "error" }), language: () => "en" as const },
-    ...{ pins: { add: () => undefined }, isBooked: () => false },
+    ...{ pins: { add: () => undefined }, findBooking: () => undefined },
     secrets: { cardIndex: index, codeIndex: index, seal: index, mac: (text) => text, unseal: (text) => text },
     http: throughGateway(dispatcher, gateway),
   });

@@ -1,0 +1,36 @@
+// Prints what became of the money in an imported list.
+import { type Context, type Lines, text } from "../../../cli/declare.ts";
+import { creditOptions } from "../../credit/cli.ts";
+import type { CreditView } from "../routes/listed-credit.ts";
+
+export const listedCreditOptions = { ...creditOptions, again: text("cli.option.credit-again") };
+
+export function formatListedCredit(
+  { say, money, date }: Context,
+  { credit, bookedAlready = [], creditedNewcomers, overlap }: CreditView,
+  {
+    dryRun,
+    texts = "import.credit",
+  }: { dryRun: boolean; texts?: "import.credit" | "import.accounts.credit" },
+): Lines {
+  if (!credit) return [];
+  const sums = [
+    ["import.credit.listed", credit.listed],
+    [dryRun ? "import.credit.due" : "import.credit.booked", credit.booked],
+    ["import.credit.already", credit.already],
+    ["import.credit.refused", credit.refused],
+    [`${texts}.before`, credit.before],
+    [`${texts}.after`, credit.after],
+  ] as const;
+  return [
+    sums.map(([label, sum]) => `${say(label)}: ${money(sum)}`),
+    credit.unreadable > 0 && say("import.credit.unreadable", { n: credit.unreadable }),
+    overlap !== undefined && say("import.credit.overlap", { n: overlap }),
+    creditedNewcomers && say("import.credit.newcomers", { logins: creditedNewcomers.join(", ") }),
+    bookedAlready.map(({ amount, at, ...row }) =>
+      say("import.credit.already.row", { ...row, amount: money(amount), date: date(at) }),
+    ),
+    bookedAlready.length > 0 && say("cli.import.again"),
+    bookedAlready.length > 0 && credit.booked !== 0 && !dryRun && say("cli.import.again.undo"),
+  ];
+}

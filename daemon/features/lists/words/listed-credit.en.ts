@@ -1,0 +1,39 @@
+// English texts for the money in an imported list.
+export const listedCredit = {
+  "import.reason.taken": "Payment from a list",
+  "import.reason.offered": "Gift from a list",
+  "import.credit.due": "To book now",
+  "import.credit.booked": "Booked now",
+  "import.credit.already": "Booked already",
+  "import.credit.refused": "Refused",
+  "import.credit.unreadable": {
+    one: "{n} amount can't be read, and is in no sum.",
+    other: "{n} amounts can't be read, and are in no sum.",
+  },
+  "import.credit.already.row": "Row {row} · {login} got {amount} on {date}.",
+  "import.credit.newcomers": "Money goes to new accounts: {logins}. Check the spelling.",
+  "import.credit.overlap":
+    "An earlier list had {n} of these amounts too. If this one replaces it, undo the earlier import.",
+  "import.credit.again": "Is it new money? Name the occasion",
+  "import.credit.again.hint": "Such as “March 2027”. The whole list is booked once for each name.",
+  "import.credit.count": { one: "{n} amount to book", other: "{n} amounts to book" },
+  "import.credit.go": "Book {amount}",
+  "import.past.credit": "{amount} of credit",
+  "import.why.other-opening":
+    "{what} already got another opening balance. Import new money as a payment or a gift, with no product.",
+  "import.why.source-credit-once":
+    "The new amount of {what} is not booked: a source gives credit once. Import payments as a list.",
+  "import.why.same-amount":
+    "Same person and amount as row {what}. If both count, put this one in a list of its own.",
+  "import.why.credit-of-leaver": "{what} has left or is switched off, and gets no credit.",
+  "import.why.credit-account-gone":
+    "{what} is not added: this amount was booked for an account that is now closed or renamed.",
+  "import.why.credit-too-large": "The amount of {what} is too large for one booking.",
+  "import.why.credit-not-now":
+    "The amount of {what} could not be booked now. Send the same list again later.",
+  "cli.option.credit-again": "Book an equal list again, once for this name, such as 2027-03",
+  "cli.import.again":
+    "These rows are not booked again. If the whole list is new money, name the occasion: --again 2027-03.",
+  "cli.import.again.undo": "In that case undo this import first.",
+  "cli.import.credited": "People: {added} new, {changed} with changed details. Amounts: {credited} new.",
+} as const;

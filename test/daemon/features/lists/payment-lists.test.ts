@@ -1,0 +1,128 @@
+// Tests that a list of payments or gifts is booked once, that opening balances are never doubled, and that the
+// sums of every import add up.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { ImportPreview } from "../../../../daemon/features/lists/routes/imports.ts";
+import { type ServedBox, startTestApi } from "../../http/api-fixture.ts";
+import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
+
+const euro = 10_000;
+const march = "lea;7\npaul;8";
+const withHeader = (rows: string): string => `login;credit\n${rows}`;
+
+/** Imports rows, and checks that the sums add up and were previewed. `split` is booked, booked already and refused. */
+async function send({ web }: ServedBox, rows: string, query = "creditAs=taken") {
+  const preview = await must(web, `POST /imports/preview?${query}`, withHeader(rows));
+  const answer: ImportPreview & { id: string } = await must(web, `POST /imports?${query}`, withHeader(rows));
+  const { listed, booked, already, refused, before, after } = answer.credit ?? assert.fail("no sums");
+  assert.deepEqual(
+    [listed, after, answer.credit],
+    [booked + already + refused, before + booked, preview.credit],
+  );
+  const split = [booked, already, refused].map((sum) => sum / euro);
+  return { ...answer, split, refusedRows: answer.refused.map(({ row }) => row) };
+}
+
+const readBalances = ({ web }: ServedBox, logins = ["lea", "paul"]): Promise<number[]> =>
+  Promise.all(logins.map(async (login) => (await must(web, `GET /users/${login}`)).balance / euro));
+
+async function startWithPeople(): Promise<ServedBox> {
+  const it = await startTestApi();
+  await send(it, "lea;5\npaul;5", "creditAs=carried-over");
+  return it;
+}
+
+for (const origin of ["taken", "offered"])
+  test(`a list of credit that is ${origin} is booked once for existing people, however it is written`, async () => {
+    await using it = await startWithPeople();
+    const query = `creditAs=${origin}`;
+    const first = await send(it, march, query);
+    assert.deepEqual([first.split, first.credit?.after], [[15, 0, 0], 25 * euro]);
+    const rewritten = '\ufeffMontant,Identifiant\r\n"8,00 €",PAUL\r\n7.0,lea\r\n';
+    const { bookedAlready } = await must(it.web, `POST /imports?${query}`, rewritten);
+    assert.partialDeepStrictEqual(bookedAlready, [{ login: "paul" }, { login: "lea" }]);
+    assert.deepEqual((await send(it, march, "from=papercut")).split, [0, 15, 0]);
+    assert.equal((await must(it.web, "GET /users/lea")).own, (origin === "taken" ? 12 : 5) * euro);
+    assert.deepEqual(await must(it.web, `DELETE /imports/${first.id}`), { undone: 2, kept: 0 });
+    assert.deepEqual(await readBalances(it), [5, 5]);
+    assert.deepEqual((await send(it, march, query)).split, [15, 0, 0]);
+    assert.deepEqual(await readBalances(it), [12, 13]);
+  });
+
+test("an equal list is booked once more for each named occasion", async () => {
+  await using it = await startWithPeople();
+  await send(it, march);
+  for (const name of ["April", "april", "May"]) await send(it, march, `creditAs=taken&again=${name}`);
+  assert.deepEqual(await readBalances(it), [26, 29]);
+});
+
+test("a corrected or extended list books only its new rows, and another list is booked whole", async () => {
+  await using it = await startWithPeople();
+  const faulty = await send(it, "lea;7\npaul;eight");
+  assert.deepEqual([faulty.split, faulty.credit?.unreadable], [[7, 0, 0], 1]);
+  assert.deepEqual((await send(it, march)).split, [8, 7, 0]);
+  const longer = await send(it, `${march}\nzoe;3`);
+  assert.deepEqual([longer.split, longer.creditedNewcomers], [[3, 15, 0], ["zoe"]]);
+  assert.deepEqual((await send(it, march)).split, [0, 15, 0]);
+  const other = await send(it, `${march}\nzoe;4`);
+  assert.deepEqual([other.split, other.overlap], [[19, 0, 0], 2]);
+  assert.deepEqual((await send(it, "lea;7")).split, [7, 0, 0]);
+});
+
+test("two payments of one person are booked, and each amount that is left out is named and counted", async () => {
+  await using it = await startWithPeople();
+  const { split, refusedRows, credit } = await send(
+    it,
+    "lea;7\nlea;2\nlea;7\npaul;-1\n;4\nzoe;20000\nTotal;20019",
+  );
+  assert.deepEqual(split, [9, 0, 20_010]);
+  assert.deepEqual(refusedRows, [4, 5, 6, 7, 8]);
+  assert.deepEqual([credit?.before, await readBalances(it)], [5 * euro, [14, 5]]);
+});
+
+test("a list that was interrupted, and is then sent twice at once, is booked and reported once", async (t) => {
+  await using it = await startWithPeople();
+  const { accounting } = it.box.deps;
+  const execute = accounting.execute.bind(accounting);
+  let payments = 0;
+  const failing = t.mock.method(accounting, "execute", (...args: Parameters<typeof execute>) =>
+    args[0].name === "top-up" && ++payments > 1 ? Promise.reject(new Error("power cut")) : execute(...args),
+  );
+  const post = () => ask(it.web, "POST /imports?creditAs=taken", withHeader(march));
+  assert.equal((await post()).status, 500);
+  failing.mock.restore();
+  const answers = await Promise.all([post(), post()]);
+  assert.deepEqual(answers.map(({ json }) => json.credit.booked / euro).sort(), [0, 8]);
+  assert.deepEqual(await readBalances(it), [12, 13]);
+});
+
+test("opening balances are not doubled under another product, and a changed one is refused by name", async () => {
+  await using it = await startWithPeople();
+  assert.deepEqual((await send(it, "lea;5\npaul;5", "from=gespage")).split, [0, 10, 0]);
+  const { split, refused } = await send(it, "lea;5\npaul;6\nzoe;2", "creditAs=carried-over");
+  assert.deepEqual(split, [2, 5, 6]);
+  assert.match(refused[0]?.why ?? "", /paul already got another opening balance/);
+});
+
+test("a repeated list does not bring back a closed account, but a newcomer gets their own amount", async () => {
+  await using it = await startWithPeople();
+  await send(it, `${march}\nzoe;3`);
+  await must(it.web, "DELETE /users/paul");
+  for (const again of [await send(it, `${march}\nzoe;3`), await send(it, "lea;5\npaul;5", "")])
+    assert.deepEqual([again.added, again.credited, again.refusedRows], [0, 0, [3]]);
+  assert.deepEqual((await send(it, "lea;7\nzoe;3\nnoe;8")).split, [8, 10, 0]);
+});
+
+test("a large list of payments waits for an approval, and so does booking it again", async () => {
+  await using site = await startWithTwoAdministrators();
+  await send(site.it, march);
+  await site.switchOnApprovals();
+  const post = async (query = ""): Promise<string | undefined> =>
+    (await ask(site.boss, `POST /imports?creditAs=taken${query}`, withHeader("lea;15\npaul;15"))).json.code;
+  for (const query of ["", "&again=May"]) {
+    assert.equal(await post(query), "approval-needed");
+    await site.judge(site.other);
+    assert.equal(await post(query), undefined);
+  }
+  assert.deepEqual(await readBalances(site.it), [37, 38]);
+});
