@@ -144,6 +144,8 @@ export class PeopleIndex {
   readonly windows = new WindowsNameIndex();
   readonly #people = new Map<UserId, Person>();
   readonly #closedPeople = new Set<Person>();
+  /** Built on demand, because an import asks for every new login in its list. */
+  #closedByLogin: ReadonlyMap<string, readonly Person[]> | undefined;
   /** Users who are leaving, or who have an expiry date. */
   readonly #expiring = new Set<UserId>();
   /** Users by mail address, without closed users. */
@@ -190,6 +192,7 @@ export class PeopleIndex {
     Object.assign(person, facts);
     for (const people of affectedIndexes) people.add(person);
     this.#people.set(user.id, person);
+    if (person.closed || this.#closedPeople.has(person)) this.#closedByLogin = undefined;
     if (person.closed) this.#closedPeople.add(person);
     else this.#closedPeople.delete(person);
     if (!user.closed && (user.endsAt !== undefined || user.leavingSince !== undefined))
@@ -214,7 +217,7 @@ export class PeopleIndex {
     this.labels.release(person.belonging);
     this.#people.delete(id);
     this.#idsByReach.clear();
-    this.#closedPeople.delete(person);
+    if (this.#closedPeople.delete(person)) this.#closedByLogin = undefined;
   }
 
   /** Users who are leaving, or who have an expiry date. */
@@ -263,7 +266,8 @@ export class PeopleIndex {
 
   /** Closed users with this login, which may belong to another user today. */
   closedWithLogin(login: string): readonly { readonly id: UserId; readonly owed: boolean }[] {
-    return [...this.#closedPeople].filter((person) => person.login === foldForSearch(login));
+    this.#closedByLogin ??= Map.groupBy(this.#closedPeople, (person) => person.login);
+    return this.#closedByLogin.get(foldForSearch(login)) ?? [];
   }
 
   /**
