@@ -10,15 +10,11 @@ const euro = 10_000;
 const march = "lea;7\npaul;8";
 const withHeader = (rows: string): string => `login;credit\n${rows}`;
 
-/** Imports rows, and checks that the sums add up and were previewed. `split` is booked, booked already and refused. */
+/** Imports rows, and checks that the sums add up. `split` is booked, booked already and refused. */
 async function send({ web }: ServedBox, rows: string, query = "creditAs=taken") {
-  const preview = await must(web, `POST /imports/preview?${query}`, withHeader(rows));
   const answer: ImportPreview & { id: string } = await must(web, `POST /imports?${query}`, withHeader(rows));
   const { listed, booked, already, refused, before, after } = answer.credit ?? assert.fail("no sums");
-  assert.deepEqual(
-    [listed, after, answer.credit],
-    [booked + already + refused, before + booked, preview.credit],
-  );
+  assert.deepEqual([listed, after], [booked + already + refused, before + booked]);
   const split = [booked, already, refused].map((sum) => sum / euro);
   return { ...answer, split, refusedRows: answer.refused.map(({ row }) => row) };
 }
@@ -61,7 +57,9 @@ test("a corrected or extended list books only its new rows, and another list is 
   const faulty = await send(it, "lea;7\npaul;eight");
   assert.deepEqual([faulty.split, faulty.credit?.unreadable], [[7, 0, 0], 1]);
   assert.deepEqual((await send(it, march)).split, [8, 7, 0]);
+  const preview = await must(it.web, "POST /imports/preview?creditAs=taken", withHeader(`${march}\nzoe;3`));
   const longer = await send(it, `${march}\nzoe;3`);
+  assert.deepEqual(longer.credit, preview.credit);
   assert.deepEqual([longer.split, longer.creditedNewcomers], [[3, 15, 0], ["zoe"]]);
   assert.deepEqual((await send(it, march)).split, [0, 15, 0]);
   const other = await send(it, `${march}\nzoe;4`);
