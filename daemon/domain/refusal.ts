@@ -192,6 +192,7 @@ export type RefusalCode =
   | "watermark-raw-queue" // a raw queue cannot stamp
   | "watermark-unavailable" // the box that prints lacks Ghostscript or its fonts
   | "document-unchangeable" // the document can only be printed unchanged
+  | "size-changes" // nobody has agreed to the changes of size in `resized`
   | "locked-print-lost" // converting the job would drop its PIN protection
   | "printer-not-cleared" // printer `name` is not cleared for confidential documents
   | "copier-code-missing" // printer `name` needs the payer's copier code, and this user has none

@@ -244,6 +244,9 @@ export const featureLevelOf = (meta: Pick<Meta, "level"> | undefined): number =>
 export const hasLevel = (state: { get(key: typeof keys.meta): Meta | undefined }, level: number): boolean =>
   featureLevelOf(state.get(keys.meta)) >= level;
 
+/** Changes of size are part of what a release agrees to. An older box has no words for them. */
+export const sizeChangesFrom = 4;
+
 /** The cost report can be mailed. An older box could not build it. */
 export const costMailsFrom = 3;
 /** Meter readings can be mailed, also those of one printer. */

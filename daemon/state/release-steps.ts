@@ -25,6 +25,7 @@ import { describeShare, lentAccountOf, quotaAccountOf, quotaLimitsFor } from "./
 import { judgeStoredRight } from "./rights.ts";
 import type { View } from "./transaction-view.ts";
 import { computeQuotaLeft, planRoomOf, spendableBy } from "./plan-room.ts";
+import { findSizeQuestion } from "./decide/jobs/size-agreement.ts";
 
 /** What a decision had found when it ended. */
 export interface ReleaseFindings {
@@ -53,9 +54,10 @@ export function listSteps(
     ...(print ? [describePrinter(print), ...describeRules(print), ...describeRights(view, print)] : []),
     ...(priced ? [...describeQuotas(view, priced), describePayer(view, priced)] : []),
   ].filter(({ topic, code }) => code === "rule-applies" || checkOrder.indexOf(topic) < end);
+  const questions = [priced && findSizeQuestion(priced.quote), question];
   return [
     ...passed,
-    ...(question ? [toRefusedStep(question, "asks")] : []),
+    ...questions.flatMap((each) => (each ? toRefusedStep(each, "asks") : [])),
     ...(refused ? [refused] : []),
   ].sort((a, b) => stepTopics.indexOf(a.topic) - stepTopics.indexOf(b.topic));
 }

@@ -79,7 +79,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     color: price ? price.impressionsColor > 0 : hasColor(row),
     ...defined({ impressions }),
     ...(offer ? { printer: offer.printer } : {}),
-    ...(price ? { price: price.total, ...defined({ offer: price.offered }) } : {}),
+    ...(price ? { price: price.total, ...defined({ offer: price.offered, resized: price.resized }) } : {}),
     ...(refusal ? { refusal } : {}),
     ...(stopped ? { stopped } : {}),
     ...(price && leavesOut && leavesOut.length > 0 ? { leavesOut } : {}),

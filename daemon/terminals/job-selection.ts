@@ -273,7 +273,9 @@ export const isCheaperElsewhere = (row: Row): boolean =>
 export function atCheapestPrinter(row: Row): Row {
   if (row.job.rest) return row;
   const candidates = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
-    isRefusal(answer) || stopped || leavesOut.length > 0 ? [] : [{ printer, price: answer.total }],
+    isRefusal(answer) || stopped || answer.asksSize || leavesOut.length > 0
+      ? []
+      : [{ printer, price: answer.total }],
   );
   const [cheapest] = candidates.toSorted((a, b) => a.price - b.price);
   return cheapest ? { ...row, at: cheapest.printer } : row;
@@ -307,7 +309,7 @@ export function findAlternativePrinter(row: Row): NearestPrinter | undefined {
   const here = row.offers.flatMap(({ printer, answer, stopped, leavesOut = [] }) =>
     printer === own.printer || isRefusal(answer) || stopped
       ? []
-      : [{ printer, price: answer.total, here: true, whole: leavesOut.length === 0 }],
+      : [{ printer, price: answer.total, here: true, whole: leavesOut.length === 0 && !answer.asksSize }],
   );
   const all = [...here, ...(row.elsewhere ? [{ ...row.elsewhere, here: false, whole: true }] : [])];
   const { answer, stopped } = own;

@@ -15,6 +15,7 @@ import {
 import { toListState } from "./list-keys.ts";
 import type { InputNamed, SignedInState, State } from "./states-and-timeouts.ts";
 import type { Transition } from "./transition.ts";
+import { encodeSizeChanges } from "../domain/jobs/size-change.ts";
 
 /**
  * Returns the transitions that keep a signed-in state up to date. Only the response to the latest list or
@@ -61,17 +62,20 @@ function withoutRemovedJobs(state: SignedInState): SignedInState {
 }
 
 /**
- * Applies new prices. If the total on the screen changed, records the time of the change, so that a key
- * pressed at that moment does not accept the new total.
+ * Applies new prices. If the total or a size on the screen changed, records the time of the change, so that a
+ * key pressed at that moment does not accept it.
  */
 function applyPrices(turn: Transition, state: SignedInState, visit: UserSession): State {
   const rows = (of: UserSession): Row[] =>
     state.name === "job" ? of.rows.filter((row) => row.job.id === state.job) : chosenRows(of);
   const before = rows(state.visit);
   const after = rows(visit);
-  const hasTotalChanged =
+  const hasChanged =
     before.some(priceOf) &&
     before.every((row) => offerOf(row)) &&
-    totalPriceOf(before) !== totalPriceOf(after);
-  return { ...state, visit: hasTotalChanged ? { ...visit, repricedAt: turn.now } : visit };
+    (totalPriceOf(before) !== totalPriceOf(after) || sizesOf(before) !== sizesOf(after));
+  return { ...state, visit: hasChanged ? { ...visit, repricedAt: turn.now } : visit };
 }
+
+const sizesOf = (rows: readonly Row[]): string =>
+  encodeSizeChanges(rows.flatMap((row) => priceOf(row)?.resized ?? []));

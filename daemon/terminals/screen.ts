@@ -21,6 +21,7 @@ import type { NearestPrinter } from "./job-selection.ts";
 import type { PayerView } from "./payer-choice.ts";
 import type { Problem } from "./states-and-timeouts.ts";
 import type { WayView } from "./ways-out.ts";
+import type { SizeChange } from "../domain/jobs/size-change.ts";
 
 /** The signed-in user. `credit` is absent for users with unlimited credit. */
 export interface Header {
@@ -57,6 +58,8 @@ export interface RowView {
   readonly stopped?: readonly string[];
   /** Options of the job that its printer will not apply. */
   readonly leavesOut?: readonly OmittedOption[];
+  /** Changes of size. Printing agrees to them, so they must be on the screen before the key that prints. */
+  readonly resized?: readonly SizeChange[];
   /** Set if the box that holds the document is unreachable, so that no printer can print it now. */
   readonly away?: AwayBox;
   /** Changes that the site's rules make to the job. */

@@ -29,6 +29,7 @@ import {
 import { amountPage, creditPages, sentencePages, type TwoLines } from "./two-line-pages.ts";
 import { printingPages, resultPages } from "./two-line-printing.ts";
 import { wayTexts } from "./ways-text.ts";
+import { listOtherOmissions, sizeSentences } from "../words/size-change.ts";
 
 /**
  * Draws a screen as one or more two-line pages. The first page says which screen the user is on and what the
@@ -218,7 +219,7 @@ const backgroundPrintPages = (behind: readonly BackgroundPrint[] = [], viewer: V
 
 /** Display pages that warn about a job's printer before the user confirms, and suggest another printer. */
 function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
-  const { printer, stopped, leavesOut = [], ruled = [], ruledActivity, nearest, away, sentTwice } = row;
+  const { printer, stopped, ruled = [], ruledActivity, nearest, away, sentTwice } = row;
   const { language } = viewer;
   const name = printerText(viewer, printer);
   const other = nearest?.here ? "pad.nearest" : "pad.nearest.elsewhere";
@@ -230,7 +231,8 @@ function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
     ...(stopped
       ? [[name, say(language, "pad.standing")] as const, ...sentencePages(reasonsText(viewer, stopped))]
       : []),
-    ...leavesOut.map((option): TwoLines => [name, say(language, `pad.leaves-out.${option}`)]),
+    ...sizeSentences(language, row.resized).flatMap((sentence) => sentencePages(sentence)),
+    ...listOtherOmissions(row).map((option): TwoLines => [name, say(language, `pad.leaves-out.${option}`)]),
     ...ruled.flatMap((change) => sentencePages(say(language, `rule.becomes.${change}`))),
     ...(ruledActivity === undefined
       ? []
@@ -323,6 +325,12 @@ const choicePages = (screen: ScreenOf<"choices">, { language }: Viewer): TwoLine
   [screen.pages > 1 ? say(language, "pad.choices.more") : "", say(language, "pad.back")],
 ];
 
+/** A change of size comes first, since few people wait for later pages before they press the key that prints. */
+function sizeWarningPages(rows: readonly RowView[], { language }: Viewer): TwoLines[] {
+  const [change] = rows.flatMap(({ resized = [] }) => resized);
+  return change ? [[say(language, "pad.size-changes"), `${change.from} > ${change.to}`]] : [];
+}
+
 function jobPages(screen: ScreenOf<"job">, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
   const { row, options, missing, repriced } = screen;
@@ -331,6 +339,7 @@ function jobPages(screen: ScreenOf<"job">, viewer: Viewer): TwoLines[] {
     ...(repriced && row.price !== undefined
       ? [amountPage(say(language, "pad.repriced"), row.price, viewer)]
       : []),
+    ...sizeWarningPages([row], viewer),
     rowPage(row, "", viewer),
     ...payerPages(screen, viewer),
     ...outlookPages(row, viewer),
@@ -387,6 +396,7 @@ function basketPages(screen: ScreenOf<"basket">, viewer: Viewer): TwoLines[] {
   return [
     ...(screen.repriced ? [amountPage(say(language, "pad.repriced"), screen.total, viewer)] : []),
     ...(missing === undefined ? [] : [amountPage(say(language, "pad.missing"), missing, viewer)]),
+    ...sizeWarningPages(rows, viewer),
     ...(exceedOfferTogether(rows) ? sentencePages(say(language, "offer.together")) : []),
     ...outlooks.filter(
       (page, place) => outlooks.findIndex((other) => other.join() === page.join()) === place,

@@ -18,6 +18,7 @@ import { standstillSentence } from "../words/standstill.ts";
 import { sanitizeText } from "./cell-text.ts";
 import type { BackgroundPrint, EndedView, RowView } from "./screen.ts";
 import type { Problem } from "./states-and-timeouts.ts";
+import { differenceSentences } from "../words/size-change.ts";
 
 export interface Viewer {
   readonly language: Language;
@@ -108,17 +109,7 @@ export function costText(viewer: Viewer, row: RowView): string {
  * cannot do, and which other printer could print the job.
  */
 export function outlookTexts(viewer: Viewer, row: RowView): string[] {
-  const {
-    printer,
-    price: here,
-    stopped,
-    leavesOut = [],
-    ruled = [],
-    ruledActivity,
-    nearest,
-    away,
-    sentTwice,
-  } = row;
+  const { printer, price: here, stopped, ruled = [], ruledActivity, nearest, away, sentTwice } = row;
   const { language } = viewer;
   const other = nearest && {
     printer: printerText(viewer, nearest.printer),
@@ -133,7 +124,7 @@ export function outlookTexts(viewer: Viewer, row: RowView): string[] {
     ...(stopped
       ? [say(language, "screen.standing", { printer: name, reasons: reasonsText(viewer, stopped) })]
       : []),
-    ...leavesOut.map((option) => say(language, `screen.leaves-out.${option}`, { printer: name })),
+    ...differenceSentences(language, name, row),
     ...ruled.map((change) => say(language, `rule.becomes.${change}`)),
     ...(ruledActivity === undefined
       ? []

@@ -8,6 +8,7 @@ import { formatMoney, formatTime } from "./format.ts";
 import { type Language, say } from "./index.ts";
 import { purseLabel } from "./purses.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
+import { sizeText } from "./size-change.ts";
 
 /**
  * Returns a notification's text. `title` is the document's title, already escaped by the caller as needed.
@@ -78,6 +79,11 @@ function eventSentence(
         return say(language, "message.lacks-credit", { title, missing });
       if (problem === "rule-approval-awaited")
         return say(language, "message.approval.awaited", { title, name: String(facts["manager"]) });
+      if (problem === "size-changes")
+        return say(language, "message.size-changes", {
+          title,
+          resized: sizeText(language, String(facts["resized"])),
+        });
       if (problem === "strength-too-low" && job) return say(language, "message.named-only", { title });
       if (problem === "rule-redirects" && facts["saved"] !== undefined) {
         const saved = formatMoney(language, money(Number(facts["saved"])), currency);
@@ -108,7 +114,8 @@ function printedSentence(language: Language, message: Message, title: string, am
       ? say(language, "message.printed", { title, n, amount: cost })
       : say(language, "message.printed-at", { title, printer, n, amount: cost });
   const late = facts["late"] ? ` ${say(language, "rest.late")} ${say(language, "rest.late.refund")}` : "";
-  return printed + offer + late + lostOptionsText(language, facts);
+  const resized = facts["resized"] ? ` ${sizeText(language, String(facts["resized"]))}` : "";
+  return printed + offer + late + resized + lostOptionsText(language, facts);
 }
 
 /** Says that a print stopped halfway. Its owner is refunded only what their own credit had set aside. */

@@ -8,6 +8,7 @@ import { fill, isKey, type Language, type PlaceholderValue } from "./say.ts";
 import { refusals } from "./refusals.ts";
 import { formatIsoDay } from "./clicks.ts";
 import { explainConnectionLine } from "./connection-failure.ts";
+import { sizeText } from "./size-change.ts";
 
 /**
  * Returns a refusal's user-facing message. `zone` is the site's time zone, for messages that contain a time.
@@ -96,6 +97,7 @@ function formatFact(
   if (typeof fact === "number" && name === "day") return formatDate(language, fact, zone);
   if (name === "renews" && /^\d+-\d+-\d+$/.test(String(fact))) return formatIsoDay(language, String(fact));
   if (name === "effect") return effectText(language, String(fact));
+  if (name === "resized") return sizeText(language, String(fact));
   if (name === "reason") return reasonSentence(language, String(fact)) ?? String(fact);
   const thing = `thing.${String(fact).replaceAll(" ", "-")}`;
   if (name === "kind" && isKey(thing)) return fill(language, thing, {});

@@ -390,6 +390,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   "watermark-raw-queue": conflict,
   "watermark-unavailable": conflict,
   "document-unchangeable": conflict,
+  "size-changes": { ...conflict, more: { named: ["resized", "total"] } },
   "locked-print-lost": conflict,
   "printer-not-cleared": { ...forbidden, more: { named: ["name"] } },
   "copier-code-missing": { ...forbidden, more: { named: ["name"] } },

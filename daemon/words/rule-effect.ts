@@ -1,7 +1,13 @@
 // Describes what the print rules will change in a job, for a user who is asked to confirm.
-import { parseEffect, type RuleEffect, purseOfEffect } from "../domain/limits/rule-effect.ts";
+import {
+  parseEffect,
+  type RuleEffect,
+  purseOfEffect,
+  sizeChangesOfEffect,
+} from "../domain/limits/rule-effect.ts";
 import { purseLabel } from "./purses.ts";
 import { fill, type Language } from "./say.ts";
+import { sizeSentences } from "./size-change.ts";
 
 export function effectSentences(language: Language, { becomes, activity }: RuleEffect): readonly string[] {
   const sentences = [
@@ -12,14 +18,16 @@ export function effectSentences(language: Language, { becomes, activity }: RuleE
 }
 
 /**
- * Describes in one text what the print rules will change in a job, and who else pays. `effect` is the encoded string that the
- * API and refusals use for those changes.
+ * Describes in one text what the print rules and the paper will change in a job, and who else pays. `effect` is
+ * the encoded string that the API and refusals use for those changes.
  */
 export function effectText(language: Language, effect: string): string {
   const rules = parseEffect(effect);
   const purse = purseOfEffect(effect);
-  if (purse === "credit") return effectSentences(language, rules).join(" ");
+  const others = [
+    ...sizeSentences(language, sizeChangesOfEffect(effect)),
+    ...(purse === "credit" ? [] : [fill(language, "purse.paid-by", { payer: purseLabel(language, purse) })]),
+  ];
   const isRuled = rules.becomes.length > 0 || rules.activity !== undefined;
-  const payer = fill(language, "purse.paid-by", { payer: purseLabel(language, purse) });
-  return [...(isRuled ? effectSentences(language, rules) : []), payer].join(" ");
+  return [...(isRuled || others.length === 0 ? effectSentences(language, rules) : []), ...others].join(" ");
 }

@@ -10,6 +10,7 @@ import { restSentences } from "../../daemon/words/rest.ts";
 import { CurrencyContext, useWords, type Words } from "../shared/words.tsx";
 import type { EndedJob, ListRow, Problem, ScreenOf } from "./screens.ts";
 import { buildWording, sanitizeText, translateReasons, type Wording } from "./wording.ts";
+import { differenceSentences } from "../../daemon/words/size-change.ts";
 
 export interface JobWording extends Wording {
   readonly problem: (problem: Problem) => string;
@@ -80,7 +81,6 @@ function buildJobWording(words: Words, currency: string): JobWording {
         printer: printerId,
         price: localPrice,
         stopped,
-        leavesOut = [],
         ruled = [],
         ruledActivity,
         nearest,
@@ -93,7 +93,7 @@ function buildJobWording(words: Words, currency: string): JobWording {
         ...(sentTwice ? [say("job.twice.why")] : []),
         ...(away ? [say("job.away.why", { box: away.box })] : []),
         ...(stopped ? [say("screen.standing", { printer, reasons: wording.reasons(stopped) })] : []),
-        ...leavesOut.map((feature) => say(`screen.leaves-out.${feature}`, { printer })),
+        ...differenceSentences(language, printer, row),
         ...ruled.map((change) => say(`rule.becomes.${change}`)),
         ...(ruledActivity === undefined ? [] : [say("rule.becomes.activity", { activity: ruledActivity })]),
         ...(nearest

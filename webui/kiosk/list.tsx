@@ -210,6 +210,7 @@ function mayPrintAtOnce({ rows, chosen, total, credit }: ListState): boolean {
       !row.checking &&
       !row.stopped &&
       !row.leavesOut &&
+      !row.resized &&
       !row.away &&
       !row.offer?.beyond &&
       !row.rest &&

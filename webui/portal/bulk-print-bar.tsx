@@ -190,7 +190,7 @@ function useQuote(jobs: readonly MyJobView[]) {
   return useApi("GET /api/v1/me/quote", { query: { jobs: ids }, dependsOn: prices, keepsPrevious: true });
 }
 
-/** Describes what print rules do to the selected jobs, one line per effect. */
+/** Describes what print rules and the paper do to the selected jobs, one line per effect. */
 function RuleEffects({ effects }: { readonly effects: readonly string[] }) {
   const { say, language } = useWords();
   return [...new Set(effects)].map((effect) => (

@@ -139,6 +139,7 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
   const offer = state !== "quoted" || (purse ?? "credit") === "credit" ? order.offer : undefined;
   const due = { price: (price ?? 0) - (offer?.use.amount ?? 0), offer };
   const refusal = order.refusals?.find((each) => each.purse === (purse ?? "credit"));
+  const places = job.places.filter((place) => place.price !== undefined);
   // Send the payer that is shown, so that no other can pay. The offer is known only for the preset payer.
   const { mutate, error, isPending } = useApiAction(
     "PUT /api/v1/me/orders/{order}",
@@ -151,6 +152,11 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
     <Stack gap="xs">
       <StatusBadge tone={state === "quoted" ? "needs" : "waiting"}>{say(`order.mine.${state}`)}</StatusBadge>
       {answer !== undefined && <Text size="sm">{answer}</Text>}
+      {places.every(({ asksSize }) => asksSize) && places[0] && (
+        <Text size="sm" fw={600}>
+          {places[0].otherwise?.join(" ")}
+        </Text>
+      )}
       <OfferNotice job={due} />
       <ProblemNotice error={error} />
       {price !== undefined && <PayAnywayButton error={error} pay={(shown) => mutate({ price, shown })} />}

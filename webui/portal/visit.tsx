@@ -95,6 +95,7 @@ function DocumentCard({ job }: { readonly job: MyJobView }) {
             <Hint role="status">{say("visit.reading")}</Hint>
           )}
           {(job.sentence ?? place?.sentence) && <Text size="sm">{job.sentence ?? place?.sentence}</Text>}
+          {place?.otherwise && <Text size="sm">{place.otherwise.join(" ")}</Text>}
           {job.impressions !== undefined && (
             <NumberInput
               aria-label={say("visit.copies")}

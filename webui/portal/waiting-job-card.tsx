@@ -311,7 +311,7 @@ function ReleaseButton({
         >{`${name} · ${say(`printer.${toKnownPrinterState(state)}`)}`}</StatusBadge>
       )}
       {place.otherwise?.map((sentence) => (
-        <Text key={sentence} size="sm">
+        <Text key={sentence} size="sm" fw={place.asksSize ? 600 : 400}>
           {sentence}
         </Text>
       ))}

@@ -48,6 +48,7 @@ import {
   sheetBackFor,
 } from "../printers/raster.ts";
 import { adaptTicketToPrinter } from "./ticket-adaptation.ts";
+import { zoomToOwnSize } from "./page-fitting.ts";
 
 /** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
 export type ConversionEngine = "rasters" | "ghostscript" | "watermarks";
@@ -89,6 +90,8 @@ export interface ConversionSpec {
    * its size.
    */
   readonly sheet?: PaperSize;
+  /** Scales each page around the centre of the sheet, after it was fitted. */
+  readonly zoom?: number;
   readonly dpi: number;
   /** Pixel type of a PWG or Apple raster. Defaults to sGray or sRGB. */
   readonly rasterType?: RasterType;
@@ -402,6 +405,7 @@ function buildConversionSpec(
     ...defined({
       layout,
       sheet,
+      zoom: sheet && zoomToOwnSize(facts, ticket, sheet),
       uncollated: copies > 1 ? ticket.uncollated : undefined,
       rasterType: isRaster(target) ? chooseType(target, capabilities, isGrayJob(request)) : undefined,
       stripHeight: target === "application/PCLm" ? capabilities.pclm?.stripHeight : undefined,

@@ -3,6 +3,7 @@ import type { PrinterName } from "../ids.ts";
 import { isHeld, isLabelledConfidential, type Job, lockOf } from "./job.ts";
 import type { Quote } from "./price.ts";
 import type { Queue } from "../printers/printing.ts";
+import { encodeSizeChanges } from "./size-change.ts";
 
 /** Why a job is not rerouted, although its owner might be allowed to print it at the other printer. */
 export type ReroutingObstacle =
@@ -18,7 +19,7 @@ export type ReroutingObstacle =
   | "still-printing"
   /** It would cost more than was reserved, less what is already charged. */
   | "dearer"
-  /** It would lose colour or an option, a rule would change it, or another purse would pay. */
+  /** It would lose its colour, its size or an option, a rule would change it, or another purse would pay. */
   | "different"
   /** A rule asks a question or wants an approval. */
   | "needs-answer"
@@ -49,7 +50,7 @@ export function findJobObstacle(
   return job.rest && (job.rest.mayComeOut || !job.rest.certain) ? "may-print-twice" : undefined;
 }
 
-type Terms = Pick<Quote, "ruled" | "purse" | "lost">;
+type Terms = Pick<Quote, "ruled" | "purse" | "lost" | "resized">;
 
 /** Compares a print at the other printer with the one that the owner asked for, apart from its price. */
 export function findChangedTerms(asked: Terms, other: Terms): ReroutingObstacle | undefined {
@@ -60,6 +61,7 @@ export function findChangedTerms(asked: Terms, other: Terms): ReroutingObstacle 
     asked.purse === other.purse &&
     asked.ruled?.activity === other.ruled?.activity &&
     before.includes("watermark") === after.includes("watermark") &&
+    (!other.resized || encodeSizeChanges(other.resized) === encodeSizeChanges(asked.resized)) &&
     after.every((change) => before.includes(change)) &&
     (other.lost ?? []).every((option) => asked.lost?.includes(option));
   return isSame ? undefined : "different";

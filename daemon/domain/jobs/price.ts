@@ -27,6 +27,7 @@ import type { Savings } from "../reports/saving.ts";
 import { foldForSearch } from "../search-text.ts";
 import { priceSide, type SidePrice, type SizePrices } from "./size-price.ts";
 import type { Watermark } from "./watermark.ts";
+import type { SizeChange } from "./size-change.ts";
 
 export interface Prices extends SizePrices {
   /** Price factor for duplex impressions, in permille. Defaults to 1000. */
@@ -206,6 +207,10 @@ export interface Quote {
   readonly original?: true;
   /** Driver options that the conversion loses. */
   readonly lost?: readonly DriverOption[];
+  /** What becomes of the pages that print on paper of another size. */
+  readonly resized?: readonly SizeChange[];
+  /** Set if the job prints only for somebody who has seen `resized`. */
+  readonly asksSize?: true;
 }
 
 /** A change that a print rule makes to a job's print options. */

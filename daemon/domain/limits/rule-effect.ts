@@ -1,7 +1,9 @@
-// Encodes the print rules' effect on a job as a string. The UI sends this string back, with the price, when
-// the user releases the job. If the effect is different by then, the user is asked to confirm again.
+// Encodes the print rules' effect on a job, its payer and its changes of size as a string. The UI sends this
+// string back, with the price, when the user releases the job. If the effect is different by then, the user is
+// asked to confirm again.
 import type { Quote, RuledChange, RuledQuote } from "../jobs/price.ts";
 import type { Purse } from "./purse.ts";
+import { encodeSizeChanges, parseSizeChanges, type SizeChange } from "../jobs/size-change.ts";
 
 export type RuleEffect = Pick<RuledQuote, "becomes" | "activity">;
 
@@ -15,21 +17,25 @@ export const maxEffectLength = 2_000;
 
 const noEffect = "none";
 const pursePrefix = "purse=";
+const sizePrefix = "size=";
+
+type ShownTerms = Pick<Quote, "ruled" | "purse" | "resized">;
 
 /**
  * Encodes as a string what the print rules do to a quoted job, and who pays for it. The result does not depend on the order of the
  * rules.
  */
-export function encodeRuleEffect({ ruled, purse }: Pick<Quote, "ruled" | "purse">): string {
+export function encodeRuleEffect({ ruled, purse, resized }: ShownTerms): string {
   const payer =
     purse === undefined ? [] : [pursePrefix + purse.replaceAll(/[,;%]/g, (sign) => encodeURIComponent(sign))];
+  const size = resized?.length ? [sizePrefix + encodeSizeChanges(resized)] : [];
   const named =
-    [...changes.filter((change) => ruled?.becomes.includes(change)), ...payer].join(",") || noEffect;
+    [...changes.filter((change) => ruled?.becomes.includes(change)), ...payer, ...size].join(",") || noEffect;
   return ruled?.activity === undefined ? named : `${named};${ruled.activity}`;
 }
 
-/** Returns the `effect` field for an API response, or nothing if no rule changes the job. */
-export const toEffectField = (quote: Pick<Quote, "ruled" | "purse">): { effect?: string } =>
+/** Returns the `effect` field for an API response, or nothing if nothing changes the job. */
+export const toEffectField = (quote: ShownTerms): { effect?: string } =>
   encodeRuleEffect(quote) === noEffect ? {} : { effect: encodeRuleEffect(quote) };
 
 export function parseEffect(effect: string): RuleEffect {
@@ -38,12 +44,17 @@ export function parseEffect(effect: string): RuleEffect {
   return { becomes, ...(rest.length > 0 ? { activity: rest.join(";") } : {}) };
 }
 
-/** Returns who pays according to an encoded effect. */
-export function purseOfEffect(effect: string): Purse {
-  const part = effect
+const findPart = (effect: string, prefix: string): string | undefined =>
+  effect
     .split(";", 1)[0]
     ?.split(",")
-    .find((each) => each.startsWith(pursePrefix));
-  return (part?.slice(pursePrefix.length).replaceAll(/%(2C|3B|25)/g, (code) => decodeURIComponent(code)) ??
+    .find((each) => each.startsWith(prefix))
+    ?.slice(prefix.length);
+
+/** Returns who pays according to an encoded effect. */
+export const purseOfEffect = (effect: string): Purse =>
+  (findPart(effect, pursePrefix)?.replaceAll(/%(2C|3B|25)/g, (code) => decodeURIComponent(code)) ??
     "credit") as Purse;
-}
+
+export const sizeChangesOfEffect = (effect: string): readonly SizeChange[] =>
+  parseSizeChanges(findPart(effect, sizePrefix) ?? "");

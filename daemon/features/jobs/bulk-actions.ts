@@ -60,7 +60,7 @@ async function actOnJob(
   const { accounting } = context;
   switch (action.act) {
     case "release": {
-      const reserved = await context.release({ id, job, printer: action.printer, by });
+      const reserved = await context.release({ id, job, printer: action.printer, by, unseen: true });
       return isRefusal(reserved) ? reserved : reservedAmount(reserved);
     }
     case "delete":

@@ -23,6 +23,7 @@ import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { describeColorElsewhere, lacksColorRight } from "./color-elsewhere.ts";
 import type { JobPlace } from "./routes/jobs.ts";
+import { differenceSentences } from "../../words/size-change.ts";
 
 /**
  * Lists the printers of a job's queue, best first. First come those that can print the job now and exactly as
@@ -72,6 +73,7 @@ export function printersForJob(
             price: quote.total,
             ...defined({ offer: quote.offered }),
             ...toEffectField(quote),
+            ...defined({ asksSize: quote.asksSize }),
             ...defined({ purse: quote.purse, missing: computeMissingCredit([quote], explanation.credit) }),
             ...describeShortage(core, certainRefusalOf(explanation), language),
             ...describeOmissions(core, job, printer, quote, language),
@@ -128,7 +130,7 @@ function describeRuleEffects(
     ...(becomes.includes("black") && mayKeepColor(accounting, job, printer)
       ? { keepsColor: true as const }
       : {}),
-    ...(suggestedQuote && suggestedQuote.total < total
+    ...(suggestedQuote && !suggestedQuote.asksSize && suggestedQuote.total < total
       ? { cheaper: { printer: suggested, price: suggestedQuote.total, ...toEffectField(suggestedQuote) } }
       : {}),
   };
@@ -159,15 +161,9 @@ function describeOmissions(
   const omissions = facts
     ? listOmissions(quote, facts, listOmittedOptions(job.ticket, facts, capabilities, job.document?.format))
     : [];
-  return omissions.length === 0
-    ? {}
-    : {
-        otherwise: omissions.map((omission) =>
-          say(language, `screen.leaves-out.${omission}`, {
-            printer: printerDisplayName({ accounting }, printer),
-          }),
-        ),
-      };
+  if (omissions.length === 0 && !quote.resized) return {};
+  const name = printerDisplayName({ accounting }, printer);
+  return { otherwise: differenceSentences(language, name, { leavesOut: omissions, resized: quote.resized }) };
 }
 
 /** Maps the names of printers to their states. */

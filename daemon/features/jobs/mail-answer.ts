@@ -24,6 +24,7 @@ import { printsAutomatically } from "./my-job-view.ts";
 import type { JobPlace } from "./routes/jobs.ts";
 import type { JobsContext } from "./service.ts";
 import { finishAtOnce } from "../../domain/long-work.ts";
+import { sizeSentences } from "../../words/size-change.ts";
 
 /** How long the answer waits for the pages of all documents to be counted. */
 const pageCountWaitMs = 120_000;
@@ -109,7 +110,7 @@ const isCounted = (job: Job | undefined): boolean =>
 function isAboutToPrint(context: JobsContext, job: Job, language: Language): boolean {
   if (!isHeld(job) || !isCounted(job) || !printsAutomatically(context, job)) return false;
   const [place] = printersForJob(context, job, language, context.printers.conditions());
-  return place !== undefined && refusalAt(place) === undefined;
+  return place !== undefined && !place.asksSize && refusalAt(place) === undefined;
 }
 
 const refusalAt = ({ sentence, lacks, approval }: JobPlace): string | undefined =>
@@ -172,6 +173,7 @@ function describeJob(writer: Writer, title: string, id: JobId): string {
   return join([
     say(language, "mail.print.printing", { title, printer, price: formatPrice(writer, price) }),
     ...describePayer(writer, { price, offer }, purse),
+    ...sizeSentences(language, reserved.quote.resized),
   ]);
 }
 

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { OrderId } from "../../domain/ids.ts";
 import { orderStates } from "../../domain/jobs/print-room-order.ts";
 import { offeredUse, offerView } from "../../http/schemas/offered-pages.ts";
-import { defineRoutes, usualSafeguards } from "../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
 import { amount, jobRef, moneyOut, text, time, version, purse } from "../../http/schemas/shapes.ts";
 
 const option = z.strictObject({ name: text, price: amount.refine((value) => value >= 0) });
@@ -66,6 +66,15 @@ const orderView = myOrderView
     impressions: z.int().exactOptional(),
     /** Printers that can print the order now. */
     printers: z.array(z.string()),
+    resizedAt: z
+      .array(z.object({ printer: z.string(), effect: z.string() }))
+      .exactOptional()
+      .meta(
+        note(
+          "Printers at which the document would change size, each with the `effect` that agrees to it",
+          "Imprimantes où le document changerait de format, avec l'`effect` qui l'accepte",
+        ),
+      ),
   })
   .meta({ id: "Order" });
 export type OrderView = z.output<typeof orderView>;

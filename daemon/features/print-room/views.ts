@@ -18,6 +18,7 @@ import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { whereToPaySentence } from "../../words/release-steps.ts";
 import type { MyOrderView, OrderView } from "./routes.ts";
+import { encodeRuleEffect } from "../../domain/limits/rule-effect.ts";
 
 export const toRoomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
   open,
@@ -71,6 +72,13 @@ export function buildOrderView({ accounting }: Core, order: PrintRoomOrder): Ord
     (job && isHeld(job) && accounting.query({ name: "queue", queue: job.queue })?.printers) || [];
   const room = accounting.query({ name: "print-room" }) ?? noPrintRoom;
   const request = job?.rest ? { ...order, copies: countUnfinishedCopies(job) } : order;
+  const places = queuePrinters.flatMap((printer) => {
+    const terms = accounting.query({ name: "quote", job: order.job, printer });
+    return isRefusal(terms) ? [] : { printer, terms };
+  });
+  const resizedAt = places.flatMap(({ printer, terms }) =>
+    terms.resized ? { printer, effect: encodeRuleEffect(terms) } : [],
+  );
   return {
     ...toMyOrderView(order),
     ...(order.state === "accepted" && !job ? { stopped: true } : {}),
@@ -79,8 +87,7 @@ export function buildOrderView({ accounting }: Core, order: PrintRoomOrder): Ord
     ...(validQuote
       ? { estimate: estimateOrderPrice(validQuote, request, room), impressions: validQuote.impressions }
       : {}),
-    printers: queuePrinters.filter(
-      (printer) => !isRefusal(accounting.query({ name: "quote", job: order.job, printer })),
-    ),
+    printers: places.map(({ printer }) => printer),
+    ...(resizedAt.length > 0 ? { resizedAt } : {}),
   };
 }

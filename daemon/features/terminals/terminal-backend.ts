@@ -332,6 +332,7 @@ function findOtherPrinter(
       continue;
     if (listOmittedOptions(ticket, facts, other.capabilities).length > 0) continue;
     const answer = answerPriceQuery(accounting, { job: id, printer, ticket });
+    if (!isRefusal(answer) && answer.asksSize) continue;
     if (!isRefusal(answer) || isShortage(answer)) quotedProfiles.add(other.price);
     if (isRefusal(answer)) {
       standIns ??= accounting.query({ name: "stand-in-printers", jobs: [id], printers });

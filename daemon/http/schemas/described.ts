@@ -12,6 +12,7 @@ import { noticeEvents } from "../../domain/reports/user-notification.ts";
 import { offeredUse, offerView } from "./offered-pages.ts";
 import { priceLine } from "./price-line.ts";
 import { moneyOut, optionName, purse, purseStanding, time } from "./shapes.ts";
+import { sizeOutcomes } from "../../domain/jobs/size-change.ts";
 
 const optionalFlag = z.literal(true).exactOptional();
 const optionalString = z.string().exactOptional();
@@ -211,6 +212,11 @@ const listedJob = z.object({
   refusal: refusal.exactOptional(),
   stopped: z.array(z.string()).exactOptional(),
   leavesOut: z.array(z.enum(omittedOptions)).exactOptional(),
+  resized: z
+    .array(
+      z.object({ outcome: z.enum(sizeOutcomes), from: z.string(), to: z.string(), percent: optionalInt }),
+    )
+    .exactOptional(),
   away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
   ruled: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])).exactOptional(),
   ruledActivity: z.string().exactOptional(),

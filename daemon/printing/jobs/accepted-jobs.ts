@@ -427,7 +427,9 @@ export class Arrivals {
     // Do that only on the first attempt.
     const isExpected = job.holdUntil !== undefined || job.approvals !== undefined;
     const isAwaited = isSenderWaiting || (isExpected && this.#retries.get(job.id)?.times === 1);
-    if (isAwaited) await this.#notifyOwner(job, running);
+    // A job that waited for a pause or a restart to end must not go on waiting for an answer in silence.
+    const isNewQuestion = running.refused === "size-changes" && (this.#retries.get(job.id)?.times ?? 1) <= 1;
+    if (isAwaited || isNewQuestion) await this.#notifyOwner(job, running);
   }
 
   async #notifyOwner({ id, title, sender: { user } }: Job, refusal: Refusal): Promise<void> {

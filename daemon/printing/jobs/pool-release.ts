@@ -127,7 +127,13 @@ export class Pools {
     try {
       if (!isWatched) await this.#poll(printer);
       if (!this.#isWorking(printer)) return undefined;
-      const running = await this.#deps.releases.release({ job: job.id, printer, ticket: job.ticket, by });
+      const running = await this.#deps.releases.release({
+        job: job.id,
+        printer,
+        ticket: job.ticket,
+        by,
+        unseen: true,
+      });
       if (!isRefusal(running)) this.#withdrawWhenBlocked(running, request);
       return running;
     } finally {
@@ -162,10 +168,12 @@ export class Pools {
         facts,
         accounting.query({ name: "printer", printer })?.capabilities,
       ).length;
-      return [{ printer, price: quote.total, changes }];
+      return [{ printer, price: quote.total, changes, asksSize: quote.asksSize }];
     });
     const fewest = Math.min(...offers.map(({ changes }) => changes));
-    return offers.filter(({ changes }) => changes === fewest);
+    const best = offers.filter(({ changes }) => changes === fewest);
+    // A printer that would change the size refuses the job, so it is tried only to tell the sender why.
+    return best.every(({ asksSize }) => asksSize) ? best : best.filter(({ asksSize }) => !asksSize);
   }
 
   #isWorking(printer: PrinterName): boolean {

@@ -50,8 +50,22 @@ export async function handleRefusal(
           },
         )
       : found;
+  if (refusal.refused === "size-changes" && request.by.kind === "user") tellOwner(deps, request, refusal);
   await recordRefusal(deps, request, refusal);
   return refusal;
+}
+
+/** A card reader without a screen, or a copier's panel, cannot say why a job still waits. */
+function tellOwner(
+  { accounting, log }: RefusalDeps,
+  { job: id, by }: ApprovalRequest,
+  refusal: Refusal,
+): void {
+  const job = accounting.query({ name: "job", id });
+  if (job?.sender.user === undefined) return;
+  accounting
+    .execute({ name: "tell-refusal", user: job.sender.user, job: id, title: job.title, refusal, by })
+    .catch((error: unknown) => log.warn("a refusal was not told", { error, refused: refusal.refused }));
 }
 
 async function recordRefusal(

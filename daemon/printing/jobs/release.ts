@@ -40,6 +40,8 @@ export interface ReleaseRequest {
   readonly shown?: Money;
   /** The effect of the print rules that was shown with the price. */
   readonly effect?: string;
+  /** Set if an operator releases the job without having seen how it prints at this printer. */
+  readonly unseen?: true;
   /**
    * Set if the user asked for the print by typing the job's PIN or password, before the job's price was
    * known. The job prints even if the user has left since.

@@ -87,6 +87,7 @@ export const screens: readonly Screen[] = [
         rest: { printer, page: 20_000, copy: 999, mayComeOut: true },
         stopped: reasons,
         leavesOut: ["color", "a3"],
+        resized: [{ outcome: "reduced", from: "850x2000", to: "A4", percent: 15 }],
         nearest: { printer, price: money(99_999_900), here },
       }),
       options: { copies: 1, otherPrinter: true },

@@ -111,22 +111,25 @@ export function buildReleaseCommand(
 ): PaletteCommand {
   const { say, money, printerName } = words;
   const number = formatJobNumber(job);
-  const { printer, price } = place;
+  const { printer, price, otherwise = [], effect = "none" } = place;
   return {
     id: `release ${job.id} ${printer}`,
     name: say("admin.find.release.on", { number, printer: printerName(printer), price: money(price) }),
     more: job.userName ?? job.login,
-    sentence: say("admin.find.release.sure", {
-      number,
-      title: formatJobTitle(words, job),
-      login: job.userName ?? job.login,
-      printer: printerName(printer),
-      state,
-      price: money(price),
-    }),
+    sentence: [
+      ...otherwise,
+      say("admin.find.release.sure", {
+        number,
+        title: formatJobTitle(words, job),
+        login: job.userName ?? job.login,
+        printer: printerName(printer),
+        state,
+        price: money(price),
+      }),
+    ].join(" "),
     act: async (key) => {
       // A price that a cut has raised needs a yes of its own, which the job's page asks for.
-      const body = { printer, shown: place.offer?.cutOff ? 0 : price };
+      const body = { printer, shown: place.offer?.cutOff ? 0 : price, effect };
       const { reserved } = await callApi("POST /api/v1/jobs/{job}/release", {
         params: { job: job.id },
         body,

@@ -22,6 +22,7 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { TextareaField } from "../parts/textarea-field.tsx";
 import { PrintRoomForm } from "./print-room-form.tsx";
+import { effectText } from "../../../daemon/words/rule-effect.ts";
 
 export function OrdersPage() {
   const words = useWords();
@@ -144,6 +145,7 @@ function OrderDetails({ order }: { readonly order: OrderView }) {
           [say("payments.state"), say(orderStateKeyOf(order))],
         ]}
       />
+      <SizeChanges order={order} />
       <Allowed to="jobs.change">
         {(state === "asked" || state === "quoted") && <QuoteForm order={order} />}
         {state === "accepted" && <PrintButtons order={order} />}
@@ -195,11 +197,23 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
   );
 }
 
+/** Names the printers at which the document would change size. */
+function SizeChanges({ order: { resizedAt = [] } }: { readonly order: OrderView }) {
+  const { printerName, language } = useWords();
+  return resizedAt.map(({ printer, effect }) => (
+    <Text
+      key={printer}
+      size="sm"
+      fw={600}
+    >{`${printerName(printer)} · ${effectText(language, effect)}`}</Text>
+  ));
+}
+
 function PrintButtons({ order }: { readonly order: OrderView }) {
   const { say, printerName } = useWords();
   const { mutate, error, isPending } = useApiAction("POST /api/v1/jobs/{job}/release", (printer: string) => ({
     params: { job: order.job },
-    body: { printer },
+    body: { printer, ...order.resizedAt?.find((each) => each.printer === printer) },
   }));
   const endRest = useApiAction("PUT /api/v1/orders/{order}/quote", { params: { order: order.id }, body: {} });
   return (

@@ -16,6 +16,7 @@ import {
   text,
 } from "../../../cli/declare.ts";
 import { printerAndDayOptions } from "../../../cli/filter-options.ts";
+import { flag } from "../../../cli/options.ts";
 import { parsePurse } from "../../../cli/purses.ts";
 import { jobEnds } from "../../../domain/money/ledger.ts";
 import { purseLabel } from "../../../words/purses.ts";
@@ -60,10 +61,15 @@ export const jobCommands = noun("job", [
   }),
   command("show <id>", { route: "GET /api/v1/jobs/{job}", show: formatJobDetails }),
   command("release <id>", {
-    options: releaseOptions,
-    async run(context, { id, ...order }) {
+    options: { ...releaseOptions, resize: flag("cli.option.resize").default(false) },
+    async run(context, { id, resize, ...order }) {
       const request = { params: { job: id }, query: { printer: order.printer } };
       const job = await context.client.call("GET /api/v1/jobs/{job}", request);
+      const { otherwise = [], asksSize } = job.places?.find(({ printer }) => printer === order.printer) ?? {};
+      // A script has nobody to ask, so it is only told.
+      if (asksSize && !resize && context.io.stdin.isTTY)
+        return { value: job, lines: [...otherwise, context.say("cli.job-resize")], code: 1 };
+      if (asksSize) context.io.stderr.write(`${otherwise.join(" ")}\n`);
       return release(context, job, order).catch(rethrowAsUnknownOutcome);
     },
   }),

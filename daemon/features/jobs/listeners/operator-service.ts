@@ -76,7 +76,7 @@ export function createOperatorService(parts: OperatorServiceParts): OperatorServ
       if (isRefusal(job) || queue?.mode === "pull" || printer === undefined) return job;
       const running = await (queue && isPool(queue)
         ? pools.release({ job, queue, by })
-        : releases.release({ job: id, printer, ticket: job.ticket, by }));
+        : releases.release({ job: id, printer, ticket: job.ticket, by, unseen: true }));
       return isRefusal(running) ? running : running.job;
     },
   };

@@ -153,12 +153,21 @@ export const jobPlace = z.object({
   lacks: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
   /** How the print would differ from the document as sent, in the reader's language. */
   otherwise: z.array(z.string()).exactOptional(),
+  asksSize: z
+    .literal(true)
+    .exactOptional()
+    .meta(
+      note(
+        "The job would change size, as `otherwise` says, and so does not print by itself",
+        "L'impression changerait de format, comme l'indique `otherwise`, et ne part donc pas seule",
+      ),
+    ),
   /** Changes that the print rules make to the job at this printer. */
   ruled: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])).exactOptional(),
   /** The activity (a project or cost centre) to which a print rule charges the job. */
   ruledActivity: z.string().exactOptional(),
   /**
-   * A token that stands for what the print rules do to the job at this printer. Send the token with the
+   * A token that stands for what the print rules and the paper do to the job at this printer. Send it with the
    * request that releases the job. If this field is absent, send `none` instead.
    */
   effect: z.string().exactOptional(),

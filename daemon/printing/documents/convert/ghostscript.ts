@@ -135,7 +135,7 @@ export function planStampedRuns(
   document: string,
 ): readonly (GhostscriptRun | "stamp")[] {
   const { layout, pageRanges: _, ...finished } = conversion;
-  const { sheet: __, ...unfitted } = conversion;
+  const { sheet: __, zoom: _zoom, ...unfitted } = conversion;
   const { copies, impressions } = conversion;
   const toRun = (spec: ConversionSpec): GhostscriptRun => ({
     args: [
@@ -188,8 +188,7 @@ const landscapeSheetArguments = ({ sheet }: ConversionSpec): string[] =>
  * Shrinks pages slightly, because the colour PCL 5 driver clips 109 dots at the top (printers clip only 50)
  * and 68 at the left.
  */
-const shrinkProcedure =
-  "/BeginPage { pop matrix currentmatrix [ 0.98 0 0 0.98 58 0 ] matrix concatmatrix setmatrix }";
+const shrinkProcedure = "pop matrix currentmatrix [ 0.98 0 0 0.98 58 0 ] matrix concatmatrix setmatrix";
 
 const rangeArguments = ({ pageRanges }: ConversionSpec): string[] =>
   pageRanges ? [`-sPageList=${pageRanges.map(([from, to]) => `${from}-${to}`).join(",")}`] : [];
@@ -212,10 +211,19 @@ function finalArguments(conversion: ConversionSpec, document: string): readonly 
     ...(sheet ? ["-dPSFitPage"] : []),
     ...rangeArguments(conversion),
     "-c",
-    `<< ${countSidesProcedure} ${needsLandscape(conversion) ? shrinkProcedure : buildFlipBacksProcedure(conversion)} >> setpagedevice`,
+    `<< ${countSidesProcedure} ${buildBeginPage(conversion)} >> setpagedevice`,
     "-f",
     ...Array.from({ length: copies }, () => document),
   ];
+}
+
+/** Returns the PostScript that positions each page before it is drawn. It gets the page's index on the stack. */
+function buildBeginPage(conversion: ConversionSpec): string {
+  const placing = needsLandscape(conversion) ? shrinkProcedure : buildFlipBacksProcedure(conversion);
+  if (conversion.zoom === undefined) return placing && `/BeginPage { ${placing} }`;
+  const zoom = conversion.zoom.toFixed(5);
+  const centre = "currentpagedevice /HWSize get { 2 div } forall itransform";
+  return `/BeginPage { ${centre} 2 copy translate ${zoom} dup scale neg exch neg exch translate ${placing || "pop"} }`;
 }
 
 /**
@@ -231,5 +239,5 @@ function buildFlipBacksProcedure({ target, sides, back }: ConversionSpec): strin
     direction === 1 ? "0" : `currentpagedevice /HWSize get ${i} get`,
   );
   const turned = `matrix currentmatrix [ ${across} 0 0 ${down} ${right} ${bottom} ] matrix concatmatrix setmatrix`;
-  return `/BeginPage { 2 mod 1 eq { ${turned} } if }`;
+  return `2 mod 1 eq { ${turned} } if`;
 }

@@ -72,6 +72,7 @@ export interface PrintWay {
    * Present if the printer gets the original file. Otherwise it gets only the pages, converted if necessary.
    */
   readonly original?: OriginalPlan;
+  readonly making?: PrintPlan["making"];
   readonly lost?: readonly DriverOption[];
 }
 
@@ -103,7 +104,9 @@ const toConvertedWay = (
   requested: Ticket,
   plan: PrintPlan | MissingFeatures,
 ): PrintWay | MissingFeatures =>
-  "lacks" in plan ? plan : { ticket: plan.ticket, lost: listLostOptions(facts, requested, plan.ticket) };
+  "lacks" in plan
+    ? plan
+    : { ticket: plan.ticket, making: plan.making, lost: listLostOptions(facts, requested, plan.ticket) };
 
 /** Plans how a job prints if its original may not pass. */
 export const planConvertedWay = (

@@ -32,6 +32,7 @@ import type { View } from "../../transaction-view.ts";
 import { notifyUser, notifyUserAlways, removeJobMessages } from "../reports/notifications.ts";
 import { endOrderOf } from "./print-room-holds.ts";
 import { ownerOfJob } from "../users.ts";
+import { encodeSizeChanges, type SizeChange } from "../../../domain/jobs/size-change.ts";
 
 export interface Ending {
   /** Price lines for what was printed, by paper size and colour. */
@@ -40,6 +41,7 @@ export interface Ending {
   readonly savings?: Savings;
   /** Driver options that the print lost in conversion. */
   readonly lost?: readonly DriverOption[];
+  readonly resized?: readonly SizeChange[];
   /**
    * The department and activity to charge, as validated when the job was released. If absent, they are
    * determined now.
@@ -216,12 +218,21 @@ function computeUnreleasedSavings(
   return impressions === 0 ? undefined : { "not-released": { amount: total, sides: impressions, sheets } };
 }
 
+/** Returns the lost options and changed sizes of which the owner saw no warning, as the facts of a message. */
+function describeUnseenChanges({ by, lost, resized }: Ending): Message["facts"] {
+  const facts = {
+    ...(by.kind === "box" && lost ? { lost: lost.join(" ") } : {}),
+    ...(by.kind !== "user" && resized ? { resized: encodeSizeChanges(resized) } : {}),
+  };
+  return Object.keys(facts).length > 0 ? facts : undefined;
+}
+
 /**
  * Notifies the owner that a job was printed, expired, or was deleted by an operator. Their own deletions are
  * not notified.
  */
 function notifyJobEnd(view: View, owner: User, ending: Ending): void {
-  const { job, ended, by, reason, printed, lost, attribution } = ending;
+  const { job, ended, by, reason, printed, attribution } = ending;
   const { id, title } = job;
   if (printed && printed.impressions > 0) {
     const { impressions, charged: amount, expected = impressions } = printed;
@@ -233,8 +244,7 @@ function notifyJobEnd(view: View, owner: User, ending: Ending): void {
     const wasChosen = by.kind === "box" && queue !== undefined && isPool(queue);
     // The same holds if an operator released a job again, perhaps at another printer.
     const wasSentAgain = by.kind === "operator" && job.attempt > 1 && job.order === undefined;
-    // Always report lost options for an automatic release, since the user saw no warning beforehand.
-    const loss = by.kind === "box" && lost ? { lost: lost.join(" ") } : undefined;
+    const loss = describeUnseenChanges(ending);
     const paidBy = toPaidByFacts(view, attribution?.purse, printed.counted?.offered);
     const late = isLatePages(id) ? { late: 1 } : undefined;
     const facts = loss || paidBy || late ? { facts: { ...loss, ...paidBy, ...late } } : {};

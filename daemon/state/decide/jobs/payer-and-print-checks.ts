@@ -47,6 +47,7 @@ import {
   toRuledQuote,
 } from "../limits/rights-and-print-rules.ts";
 import { planStampedWay } from "./watermarks.ts";
+import { toSizeFields } from "./size-agreement.ts";
 
 export interface PricedJob extends PricedPages {
   /** The ticket as this printer will print it. A monochrome printer prints and charges in black. */
@@ -137,7 +138,8 @@ export function priceRelease(
   const way = planStampedWay(request, usual, { ruled, printer, prices });
   if ("refused" in way) return way;
   const ruledPrices = applyRulePriceFactor(prices, ruled);
-  const total = quoteDocument(facts, way.ticket, ruledPrices);
+  const sizes = toSizeFields(view, request, way, { requested, printer, prices });
+  const total = { ...quoteDocument(facts, way.ticket, ruledPrices), ...sizes };
   if (total.impressions === 0) return refuse("document-empty");
   const print = { ruled, user: payer, printer, queue, quote: total, isUncounted: facts.original?.uncounted };
   onRuled?.(print);

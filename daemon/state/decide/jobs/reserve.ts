@@ -17,7 +17,7 @@ import type { Money } from "../../../domain/money/money.ts";
 import type { Quote } from "../../../domain/jobs/price.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Reservation, ReservationAnswer } from "../../../domain/jobs/reservation.ts";
-import { encodeRuleEffect, purseOfEffect } from "../../../domain/limits/rule-effect.ts";
+import { encodeRuleEffect, purseOfEffect, sizeChangesOfEffect } from "../../../domain/limits/rule-effect.ts";
 import { type Saving, savingOf } from "../../../domain/reports/saving.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
@@ -31,6 +31,7 @@ import type { AfterRecall } from "../limits/offered-pages.ts";
 import { mayRelease, type PricedJob, priceAtOtherPrinter } from "./payer-and-print-checks.ts";
 import { appendRefusal } from "./refused-print-rows.ts";
 import { decideRelease, findOpenQuestion } from "./release-decision.ts";
+import { checkSizeAgreed } from "./size-agreement.ts";
 
 export interface ReleaseCommands {
   /** Records a refused release in the job owner's history. */
@@ -52,6 +53,8 @@ export interface ReleaseCommands {
        * `encodeRuleEffect`. If absent, only the price is checked for changes.
        */
       effect?: string;
+      /** Set if an operator releases the job without having seen how it prints at this printer. */
+      unseen?: true;
       settler: BoxId;
       attempt?: number;
       engines?: readonly ConversionEngine[];
@@ -151,6 +154,7 @@ function checkRequester(
   if (!mayRelease(view, job, quoted.queue, command))
     return refuse(by.kind === "box" ? "strength-too-low" : "account-authorization-failed");
   const inputRefusal =
+    checkSizeAgreed(quoted.quote, command) ??
     findOpenQuestion(view, quoted, job) ??
     (job.order === undefined ? checkLockedPrintKept(quoted.quote, quoted.facts, by) : undefined);
   if (inputRefusal) return inputRefusal;
@@ -173,7 +177,9 @@ function checkQuoteUnchanged(
 ): Refusal | undefined {
   const { total } = quote;
   const effect = encodeRuleEffect(quote);
-  if (shownEffect !== undefined && shownEffect !== effect) {
+  // Sizes are left out of the comparison, because `checkSizeAgreed` has judged them.
+  const resized = sizeChangesOfEffect(shownEffect ?? "");
+  if (shownEffect !== undefined && shownEffect !== encodeRuleEffect({ ...quote, resized })) {
     const { purse = "credit" } = quote;
     const payer = purseOfEffect(shownEffect) === purse ? {} : { purse };
     return refuse("price-changed", { total, effect, ...payer });

@@ -170,7 +170,7 @@ export function bookSettlement(view: View, { reservation, settlement }: EndedRes
       ended: evidence.final === "completed" ? "completed" : "aborted",
       by: reservation.by,
       lines: settlement.lines,
-      ...defined({ lost: reservation.quote.lost, attribution }),
+      ...defined({ lost: reservation.quote.lost, resized: reservation.quote.resized, attribution }),
       savings: savingsOfPart(reservation.quote.savings ?? {}, impressions, reservation.quote.impressions),
       ...(stopped && evidence.reasons?.length ? { reason: evidence.reasons.join(", ") } : {}),
       printed: {

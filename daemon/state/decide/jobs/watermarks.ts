@@ -37,5 +37,7 @@ export function planStampedWay(
     trustedCapabilities(printer),
     engines,
   );
-  return plan && priceOf(way.ticket) === priceOf(unstamped.ticket) ? way : refuse("watermark-options");
+  return plan && priceOf(way.ticket) === priceOf(unstamped.ticket)
+    ? { ...way, making: plan.making }
+    : refuse("watermark-options");
 }

@@ -154,8 +154,9 @@ export function notifyRefusal(command: Command<"tell-refusal">, view: View): Don
     ...(facts ? { facts } : {}),
     ...(job ? { job } : {}),
   };
+  const waitsForAnswer = problem === "rule-approval-awaited" || problem === "size-changes";
   if (user && !user.closed && !view.get(keys.messages(id))?.some((message) => message.id === content.id))
-    (problem === "rule-approval-awaited" ? notifyUserAlways : notifyUser)(view, user, "refused", content);
+    (waitsForAnswer ? notifyUserAlways : notifyUser)(view, user, "refused", content);
   return done;
 }
 

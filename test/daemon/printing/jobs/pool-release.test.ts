@@ -24,6 +24,8 @@ import {
   second,
 } from "../arrivals-fixture.ts";
 import { discardingLog } from "../spool-fixture.ts";
+import { selectablePapers } from "../../../../daemon/domain/jobs/paper-size.ts";
+import { colorCapabilities } from "../../state/school.ts";
 
 const attic = "attic" as PrinterName;
 
@@ -235,4 +237,32 @@ test("jobs released together keep their order while the first is being converted
   conversion.resolve(onePagePrinted);
   await releases.idle();
   assert.deepEqual(sent, ["j1 hall", "j2 hall"]);
+});
+
+test("a pool prints A3 where it keeps its size, and holds a poster with one message to its sender", async () => {
+  const { act, send, sent, slow, wait, messages } = await setUpPool([hall, attic]);
+  const { a4, a3 } = selectablePapers;
+  for (const [printer, media] of [
+    [hall, [a4]],
+    [attic, [a4, a3]],
+  ] as const)
+    await act({
+      name: "report-printer",
+      by: operator,
+      printer,
+      capabilities: { ...colorCapabilities, media },
+    });
+  for (const [number, size] of [
+    [1, "a0"],
+    [2, "a3"],
+  ] as const) {
+    slow.set(number, Promise.resolve({ ...onePage, pages: [{ color: false, size }] }));
+    send(number);
+    await wait(30 * second);
+  }
+  assert.deepEqual(sent, ["j2 attic"]);
+  assert.deepEqual(messages(), [
+    ["refused", "size-changes"],
+    ["printed", "Attic"],
+  ]);
 });

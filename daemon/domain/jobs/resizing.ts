@@ -1,0 +1,90 @@
+// Finds the pages whose size a planned print changes, and whether somebody must agree to that first.
+import type { Capabilities } from "../printers/printer-capabilities.ts";
+import type { ConversionSpec } from "./conversion-plan.ts";
+import { type DocumentFormat, type PackedFacts, passThroughFormats, type Ticket } from "./document.ts";
+import { isWithinSheet, listPageSizes, scaleToFit } from "./page-fitting.ts";
+import { isLarge, isSameSize, type PaperSize, paperSizes, sizeClass, sizeOfMedia } from "./paper-size.ts";
+import { type Quote, quoteDocument, type UserPrices } from "./price.ts";
+import type { SizeChange } from "./size-change.ts";
+
+interface PlannedPrint {
+  readonly requested: Ticket;
+  /** The ticket that is printed and charged. */
+  readonly ticket: Ticket;
+  readonly making?: ConversionSpec | undefined;
+  readonly facts: PackedFacts;
+  readonly format: DocumentFormat;
+  readonly capabilities: Capabilities | undefined;
+}
+
+/** Returns the fields of a quote that tell of changed sizes. There are none if every page gets its own paper. */
+export function describeResizing(
+  print: PlannedPrint,
+  prices: UserPrices,
+): Pick<Quote, "resized" | "asksSize"> {
+  const { requested, ticket, facts } = print;
+  const { media = "", ...onOwnPaper } = ticket;
+  const sheet = sizeOfMedia(media);
+  if (!sheet) return {};
+  const pages = listPageSizes(facts, ticket).filter((page) => !page || !isSameSize(page, sheet));
+  if (pages.length === 0) return {};
+  const named = sizeOfMedia(requested.media ?? "");
+  const isChosen = named !== undefined && isSameSize(named, sheet);
+  const isDearer =
+    quoteDocument(facts, ticket, prices).total > quoteDocument(facts, onOwnPaper, prices).total;
+  const asks = !isChosen && (isDearer || !pages.every((page) => isExpected(page, sheet, ticket)));
+  const resized = pages.map((page) => ({
+    ...findOutcome(print, page, sheet),
+    from: page ? nameSize(page) : "",
+    to: nameSize(sheet),
+  }));
+  return asks ? { resized, asksSize: true } : { resized };
+}
+
+const isOfficePaper = (size: PaperSize): boolean => ["a4", "letter"].includes(sizeClass(...size));
+
+/** A4 and Letter stand in for each other, and a handout with several slides on a side belongs on one of them. */
+const isExpected = (page: PaperSize | undefined, sheet: PaperSize, { numberUp }: Ticket): boolean =>
+  page !== undefined &&
+  isOfficePaper(sheet) &&
+  (numberUp > 1 ? !isLarge(sizeClass(...page)) : isOfficePaper(page));
+
+type Outcome = Pick<SizeChange, "outcome" | "percent">;
+
+function findOutcome(print: PlannedPrint, page: PaperSize | undefined, sheet: PaperSize): Outcome {
+  const { ticket, making, format, capabilities } = print;
+  if (ticket.numberUp > 1) return { outcome: "fitted" };
+  const fitted: Outcome = page
+    ? describeScale(scaleToFit(page, sheet) * (making?.zoom ?? 1))
+    : { outcome: "fitted" };
+  if (making?.sheet) return fitted;
+  // The box leaves these pages as they are, so the outcome depends on what the printer can be told.
+  const fits = page !== undefined && isWithinSheet(page, sheet);
+  const scaling = passThroughFormats.includes(format)
+    ? "none"
+    : capabilities?.scalings?.find((each) => each === ticket.scaling);
+  switch (scaling) {
+    case "fit":
+      return fitted;
+    case "auto-fit":
+      return fits ? { outcome: "kept" } : fitted;
+    case "none":
+      return { outcome: fits ? "kept" : "cropped" };
+    case "fill":
+      return { outcome: "cropped" };
+    case undefined:
+      if (format === "image/jpeg") return { outcome: "fitted" };
+      return { outcome: fits ? "placed" : "cropped" };
+  }
+}
+
+function describeScale(scale: number): Outcome {
+  const percent = Math.round(scale * 100);
+  return percent === 100 ? { outcome: "kept" } : { outcome: percent < 100 ? "reduced" : "enlarged", percent };
+}
+
+function nameSize(size: PaperSize): string {
+  const name = sizeClass(...size);
+  if (paperSizes[name]) return name.charAt(0).toUpperCase() + name.slice(1);
+  return size.map((points) => Math.round((points / 72) * 25.4)).join("x");
+}

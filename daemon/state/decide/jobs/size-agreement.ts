@@ -1,0 +1,55 @@
+// Keeps a job from printing at another size until somebody has seen that change.
+import type { Ticket } from "../../../domain/jobs/document.ts";
+import type { Quote, UserPrices } from "../../../domain/jobs/price.ts";
+import { describeResizing } from "../../../domain/jobs/resizing.ts";
+import { encodeSizeChanges } from "../../../domain/jobs/size-change.ts";
+import { sizeChangesOfEffect } from "../../../domain/limits/rule-effect.ts";
+import type { Actor } from "../../../domain/money/ledger.ts";
+import type { Money } from "../../../domain/money/money.ts";
+import type { Printer } from "../../../domain/printers/printing.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import { hasLevel, sizeChangesFrom } from "../../feature-levels.ts";
+import type { KeyReader } from "../../transaction-view.ts";
+import type { PrintWay, WayRequest } from "./driver-passthrough.ts";
+
+interface PrintAtPrinter {
+  readonly requested: Ticket;
+  readonly printer: Printer;
+  readonly prices: UserPrices;
+}
+
+/** Returns the fields of a quote that tell of changed sizes. A tracked queue holds no job back for them. */
+export function toSizeFields(
+  view: KeyReader,
+  { facts, format, queue }: WayRequest,
+  { ticket, making, original }: PrintWay,
+  { requested, printer: { capabilities }, prices }: PrintAtPrinter,
+): Pick<Quote, "resized" | "asksSize"> {
+  if (original) return {};
+  const fields = describeResizing({ requested, ticket, making, facts, format, capabilities }, prices);
+  if (!fields.resized || !hasLevel(view, sizeChangesFrom)) return {};
+  return queue.mode === "tracked" ? { resized: fields.resized } : fields;
+}
+
+/** Returns the refusal that asks for agreement to a quote's changes of size, if they need one. */
+export const findSizeQuestion = (quote: Quote): Refusal | undefined =>
+  quote.asksSize && refuse("size-changes", { resized: encodeSizeChanges(quote.resized), total: quote.total });
+
+interface SeenTerms {
+  readonly by: Actor;
+  readonly shown?: Money;
+  readonly effect?: string;
+  readonly unseen?: true;
+}
+
+/**
+ * Refuses a release that shows nobody the change, as by a direct queue or a card alone, or that showed another
+ * change. A client of the API that sends no effect agrees to whatever effect there is.
+ */
+export function checkSizeAgreed(quote: Quote, { by, shown, effect, unseen }: SeenTerms): Refusal | undefined {
+  const isAgreed =
+    effect === undefined
+      ? !unseen && (by.kind === "operator" || shown !== undefined)
+      : encodeSizeChanges(sizeChangesOfEffect(effect)) === encodeSizeChanges(quote.resized);
+  return isAgreed ? undefined : findSizeQuestion(quote);
+}

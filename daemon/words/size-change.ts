@@ -1,0 +1,43 @@
+// Says how a print differs from its document: in size, and in the options that its printer leaves out.
+import { parseSizeChanges, type SizeChange } from "../domain/jobs/size-change.ts";
+import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
+import { fill, type Language } from "./say.ts";
+
+const formatSize = (name: string): string => name.replace(/^(\d+)x(\d+)$/, "$1 × $2 mm");
+
+export const sizeSentences = (language: Language, changes: readonly SizeChange[] = []): string[] =>
+  changes.map(({ outcome, from, to, percent = 100 }) => {
+    const pages =
+      from === ""
+        ? fill(language, "size.pages.mixed", {})
+        : fill(language, "size.pages", { from: formatSize(from) });
+    return fill(language, `size.${outcome}`, { pages, to: formatSize(to), percent: String(percent) });
+  });
+
+/** Describes the encoded changes of size that a refusal or a message holds. */
+export const sizeText = (language: Language, encoded: string): string =>
+  sizeSentences(language, parseSizeChanges(encoded)).join(" ");
+
+interface Differences {
+  readonly leavesOut?: readonly OmittedOption[] | undefined;
+  readonly resized?: readonly SizeChange[] | undefined;
+}
+
+const isAboutSize = (option: OmittedOption): boolean =>
+  option === "a3" || option === "scaling" || option.startsWith("on-");
+
+/** Lists the omitted options, less those that the changes of size describe more exactly. */
+export const listOtherOmissions = ({ leavesOut = [], resized }: Differences): readonly OmittedOption[] =>
+  resized ? leavesOut.filter((option) => !isAboutSize(option)) : leavesOut;
+
+/** Returns the warnings to show beside the price at the printer with this title. */
+export const differenceSentences = (
+  language: Language,
+  printer: string,
+  differences: Differences,
+): string[] => [
+  ...sizeSentences(language, differences.resized),
+  ...listOtherOmissions(differences).map((option) =>
+    fill(language, `screen.leaves-out.${option}`, { printer }),
+  ),
+];

@@ -1,0 +1,113 @@
+// Tests what people are told when pages change size, and which releases must wait for their agreement.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findChangedTerms } from "../../../../daemon/domain/jobs/job-rerouting.ts";
+import { selectablePapers } from "../../../../daemon/domain/jobs/paper-size.ts";
+import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
+import { encodeRuleEffect } from "../../../../daemon/domain/limits/rule-effect.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { messageSentence } from "../../../../daemon/words/messages.ts";
+import { effectText } from "../../../../daemon/words/rule-effect.ts";
+import { amelie, asAmelie, byBox, operator, printedEvidence } from "../school.ts";
+import { type SizedJob, sendSizedJob } from "./sized-jobs.ts";
+
+const { a4, a3 } = selectablePapers;
+const poster: SizedJob = { pages: [[841, 1189]] };
+const posterOnA3: SizedJob = { ...poster, printer: { media: [a4, a3] } };
+const flyer: SizedJob = { pages: [[148, 210]] };
+
+function quoteOf(job: SizedJob): Quote {
+  const quote = sendSizedJob(job).quote();
+  assert.ok(!isRefusal(quote), JSON.stringify(quote));
+  return quote;
+}
+
+const verdictOf = (outcome: object): string => (isRefusal(outcome) ? outcome.refused : "prints");
+
+const held: Readonly<Record<string, SizedJob>> = {
+  "A0 pages are reduced to A4 (25%).": poster,
+  "A5 pages are enlarged to A4 (141%).": flyer,
+  "A5 pages keep their size, on A4 paper.": { ...flyer, ticket: { scaling: "none" } },
+  "A5 pages go on A4 paper, and may be enlarged.": { ...flyer, engines: [] },
+  "A0 pages may be cut off on A4 paper.": {
+    ...poster,
+    ticket: { scaling: "none" },
+    printer: { scalings: ["none"] },
+  },
+  "A0 pages are scaled to fit A4 paper.": { ...poster, ticket: { numberUp: 2 } },
+  "850 × 2000 mm pages are reduced to A4 (15%).": { pages: [[2000, 850]] },
+  "A4 pages are enlarged to A3 (141%).": {
+    pages: [[210, 297]],
+    ticket: { tray: "top" },
+    printer: { media: [a4, a3], trays: ["top"], loaded: [{ tray: "top", media: a3 }] },
+  },
+  "A3 pages are reduced to A4 (71%). A5 pages are enlarged to A4 (141%).": {
+    pages: [
+      [210, 297],
+      [297, 420],
+      [148, 210],
+    ],
+  },
+};
+for (const [sentence, job] of Object.entries(held))
+  test(`a direct queue holds a job until its owner has read: ${sentence}`, () => {
+    const { release } = sendSizedJob(job);
+    const quote = quoteOf(job);
+    const effect = encodeRuleEffect(quote);
+    assert.equal(effectText("en", effect), sentence);
+    assert.equal(verdictOf(release({ by: byBox })), "size-changes");
+    assert.equal(verdictOf(release({ by: asAmelie, shown: quote.total, effect })), "prints");
+  });
+
+const unasked: Readonly<Record<string, SizedJob>> = {
+  "a poster on a tracked queue": { ...poster, mode: "tracked" },
+  "a poster whose sender chose A4": { ...poster, ticket: { media: a4 } },
+  "Letter on A4": { pages: [[216, 279]] },
+  "a handout of slides": { pages: [[339, 191]], ticket: { numberUp: 6 } },
+};
+for (const [what, job] of Object.entries(unasked))
+  test(`${what} prints at once, and its owner is told of the size`, () => {
+    const { world, release } = sendSizedJob(job);
+    const reserved = release({ by: byBox });
+    assert.ok(!isRefusal(reserved));
+    world.must({ name: "settle", by: byBox, reservation: reserved.id, evidence: printedEvidence(1) });
+    const [message] = world.reader.get(keys.messages(amelie)) ?? [];
+    assert.ok(message);
+    assert.match(messageSentence("en", message, "EUR", "title"), /pages are .* A4/);
+  });
+
+test("a card alone, a release in bulk and an agreement to another size do not resize a job", () => {
+  const { release } = sendSizedJob(poster);
+  const shown = quoteOf(poster).total;
+  for (const terms of [
+    { by: asAmelie },
+    { by: operator, unseen: true as const },
+    { by: asAmelie, shown, effect: "none" },
+    { by: asAmelie, shown, effect: encodeRuleEffect(quoteOf(posterOnA3)) },
+  ])
+    assert.equal(verdictOf(release(terms)), "size-changes");
+});
+
+test("a client of the API that sends no effect still releases a job that changes size", () => {
+  for (const terms of [{ by: operator }, { by: asAmelie, shown: quoteOf(poster).total }])
+    assert.equal(verdictOf(sendSizedJob(poster).release(terms)), "prints");
+});
+
+test("a poster page that is not selected does not hold its job", () => {
+  assert.equal(
+    quoteOf({
+      pages: [
+        [210, 297],
+        [841, 1189],
+      ],
+      ticket: { pageRanges: [[1, 1]] },
+    }).resized,
+    undefined,
+  );
+});
+
+test("a job is rerouted only at the size that its owner agreed to", () => {
+  assert.equal(findChangedTerms(quoteOf(posterOnA3), quoteOf(poster)), "different");
+  assert.equal(findChangedTerms(quoteOf(poster), quoteOf(poster)), undefined);
+});
