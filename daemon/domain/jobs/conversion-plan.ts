@@ -13,23 +13,12 @@ import {
   passThroughFormats,
   rangesOf,
   type Sides,
-  type SizeClass,
   sidesOf,
   type Ticket,
 } from "./document.ts";
 import { finishesOf } from "./finishings.ts";
 import { capabilitiesForFormat, isStreamed, maxCopiesOf } from "../printers/format-support.ts";
-import { listSheetNames, takesMedia } from "./paper-choice.ts";
-import {
-  dimensionsOf,
-  fitsOn,
-  isSameSize,
-  mediaSize,
-  type PaperSize,
-  paperSizes,
-  sizeOfMedia,
-  usualPapers,
-} from "./paper-size.ts";
+import { dimensionsOf, fitsOn, isSameSize, type PaperSize, paperSizes, sizeOfMedia } from "./paper-size.ts";
 import {
   type Capabilities,
   defaultCapabilities,
@@ -48,7 +37,7 @@ import {
   sheetBackFor,
 } from "../printers/raster.ts";
 import { adaptTicketToPrinter } from "./ticket-adaptation.ts";
-import { zoomToOwnSize } from "./page-fitting.ts";
+import { zoomToOwnSize, withCommonestPaper } from "./page-fitting.ts";
 
 /** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
 export type ConversionEngine = "rasters" | "ghostscript" | "watermarks";
@@ -342,40 +331,14 @@ function chooseTarget(request: PrintRequest): TargetFormat | undefined {
 
 /**
  * Picks one paper size for a document whose pages have mixed or unusual sizes (slides, or Letter on an A4
- * printer). This applies when several pages share a side, or when the box renders the pages. The job is
- * printed and charged on its most common page size, or else on the printer's default paper.
+ * printer). This applies when several pages share a side, or when the box renders the pages.
  */
 function withSinglePaperSize(request: PrintRequest): Ticket {
   const { ticket, facts, able: capabilities } = request;
   const target = chooseTarget(request) ?? "application/pdf";
   const isLaidOut = planLayout(request, target) !== undefined;
   if (ticket.media !== undefined || (!isLaidOut && target === "application/pdf")) return ticket;
-  const defaultSize = mediaSize(capabilities.mediaDefault);
-  const sides = new Map<SizeClass, number>();
-  let hasUnusualSize = false;
-  for (const { size, count } of pagesOf(facts, ticket)) {
-    const sheet =
-      (size === "letter" && defaultSize === "a4") || (size === "a4" && defaultSize === "letter")
-        ? defaultSize
-        : size;
-    hasUnusualSize ||= sheet !== size || size === "other";
-    if (size !== "other") sides.set(sheet, (sides.get(sheet) ?? 0) + count);
-  }
-  // No paper needs choosing if pages of mixed sizes each get their own sheet, or if all pages have the same
-  // standard size.
-  if (sides.size > 1 ? !isLaidOut : !hasUnusualSize) return ticket;
-  const [commonestSize] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
-  const usual = [
-    capabilities.mediaDefault ?? "",
-    ...usualPapers.filter((each) => takesMedia(capabilities, each)),
-    ...usualPapers,
-  ].filter(sizeOfMedia);
-  return {
-    ...ticket,
-    media:
-      [...usual, ...listSheetNames(capabilities)].find((each) => mediaSize(each) === commonestSize) ??
-      (usual[0] as string),
-  };
+  return withCommonestPaper(ticket, facts, capabilities, isLaidOut);
 }
 
 function buildConversionSpec(

@@ -1,11 +1,22 @@
 // Calculates how pages fit on paper of another size.
 import { type PackedFacts, pagesOf, type Ticket } from "./document.ts";
-import { type PaperSize, paperSizes } from "./paper-size.ts";
+import {
+  dimensionsOf,
+  isSameSize,
+  mediaSize,
+  type PaperSize,
+  type SizeClass,
+  sizeClass,
+  sizeOfMedia,
+  usualPapers,
+} from "./paper-size.ts";
+import { listSheetNames, type PrinterPaper, takesMedia } from "./paper-choice.ts";
 
 /** Lists the sizes of the selected pages, each once. Undefined stands for pages whose dimensions are not known. */
-export const listPageSizes = (facts: PackedFacts, ticket: Ticket): readonly (PaperSize | undefined)[] => [
-  ...new Set(pagesOf(facts, ticket).map(({ size }) => paperSizes[size] ?? facts.odd)),
-];
+export function listPageSizes(facts: PackedFacts, ticket: Ticket): readonly (PaperSize | undefined)[] {
+  const sizes = pagesOf(facts, ticket).map(dimensionsOf);
+  return [...new Map(sizes.map((size) => [String(size), size])).values()];
+}
 
 /** The largest scale at which the whole page lies on the sheet, turned if need be. */
 export const scaleToFit = (page: PaperSize, sheet: PaperSize): number =>
@@ -25,3 +36,52 @@ export function zoomToOwnSize(facts: PackedFacts, ticket: Ticket, sheet: PaperSi
     ? 1 / scaleToFit(page, sheet)
     : undefined;
 }
+
+/** Puts pages of mixed or unusual sizes on their most common size, or else on the printer's default paper. */
+export function withCommonestPaper(
+  ticket: Ticket,
+  facts: PackedFacts,
+  capabilities: PrinterPaper,
+  isLaidOut: boolean,
+): Ticket {
+  const own = isLaidOut ? undefined : findUnusualPaper(listPageSizes(facts, ticket), capabilities);
+  if (own !== undefined) return { ...ticket, media: own };
+  const defaultSize = mediaSize(capabilities.mediaDefault);
+  const sides = new Map<SizeClass, number>();
+  let hasUnusualSize = false;
+  for (const { size, count } of pagesOf(facts, ticket)) {
+    const sheet =
+      (size === "letter" && defaultSize === "a4") || (size === "a4" && defaultSize === "letter")
+        ? defaultSize
+        : size;
+    hasUnusualSize ||= sheet !== size || size === "other";
+    if (size !== "other") sides.set(sheet, (sides.get(sheet) ?? 0) + count);
+  }
+  // No paper needs choosing if pages of mixed sizes each get their own sheet, or if all pages have the same
+  // standard size.
+  if (sides.size > 1 ? !isLaidOut : !hasUnusualSize) return ticket;
+  const [commonestSize] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
+  const usual = [
+    capabilities.mediaDefault ?? "",
+    ...usualPapers.filter((each) => takesMedia(capabilities, each)),
+    ...usualPapers,
+  ].filter(sizeOfMedia);
+  return {
+    ...ticket,
+    media:
+      [...usual, ...listSheetNames(capabilities)].find((each) => mediaSize(each) === commonestSize) ??
+      (usual[0] as string),
+  };
+}
+
+/** Finds the printer's envelope, card or label that has the size of all pages. */
+const findUnusualPaper = (
+  pages: readonly (PaperSize | undefined)[],
+  printer: PrinterPaper,
+): string | undefined =>
+  pages.every((page) => page && sizeClass(...page) === "other")
+    ? listSheetNames(printer).find((name) => {
+        const sheet = sizeOfMedia(name);
+        return pages.every((page) => page && sheet && isSameSize(page, sheet));
+      })
+    : undefined;

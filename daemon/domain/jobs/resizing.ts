@@ -3,7 +3,15 @@ import type { Capabilities } from "../printers/printer-capabilities.ts";
 import type { ConversionSpec } from "./conversion-plan.ts";
 import { type DocumentFormat, type PackedFacts, passThroughFormats, type Ticket } from "./document.ts";
 import { isWithinSheet, listPageSizes, scaleToFit } from "./page-fitting.ts";
-import { isLarge, isSameSize, type PaperSize, paperSizes, sizeClass, sizeOfMedia } from "./paper-size.ts";
+import {
+  isLarge,
+  isSameSize,
+  type PaperSize,
+  paperSizes,
+  sizeClass,
+  sizeOfMedia,
+  toMillimetres,
+} from "./paper-size.ts";
 import { type Quote, quoteDocument, type UserPrices } from "./price.ts";
 import type { SizeChange } from "./size-change.ts";
 
@@ -33,12 +41,20 @@ export function describeResizing(
   const isDearer =
     quoteDocument(facts, ticket, prices).total > quoteDocument(facts, onOwnPaper, prices).total;
   const asks = !isChosen && (isDearer || !pages.every((page) => isExpected(page, sheet, ticket)));
-  const resized = pages.map((page) => ({
+  const resized = mergeOddSizes(pages).map((page) => ({
     ...findOutcome(print, page, sheet),
     from: page ? nameSize(page) : "",
     to: nameSize(sheet),
   }));
   return asks ? { resized, asksSize: true } : { resized };
+}
+
+/** A screen has room for a few sentences, and every page of a scan may have a size of its own. */
+const maxNamedOddSizes = 3;
+
+function mergeOddSizes(pages: readonly (PaperSize | undefined)[]): readonly (PaperSize | undefined)[] {
+  const named = pages.filter((page) => page && paperSizes[sizeClass(...page)]);
+  return pages.length - named.length > maxNamedOddSizes ? [...named, undefined] : pages;
 }
 
 const isOfficePaper = (size: PaperSize): boolean => ["a4", "letter"].includes(sizeClass(...size));
@@ -86,5 +102,5 @@ function describeScale(scale: number): Outcome {
 function nameSize(size: PaperSize): string {
   const name = sizeClass(...size);
   if (paperSizes[name]) return name.charAt(0).toUpperCase() + name.slice(1);
-  return size.map((points) => Math.round((points / 72) * 25.4)).join("x");
+  return toMillimetres(size).join("x");
 }

@@ -36,6 +36,9 @@ const held: Readonly<Record<string, SizedJob>> = {
     printer: { scalings: ["none"] },
   },
   "A0 pages are scaled to fit A4 paper.": { ...poster, ticket: { numberUp: 2 } },
+  "Pages of unusual sizes are scaled to fit A4 paper.": {
+    pages: [50, 70, 90, 110].map((width) => [width, 120]),
+  },
   "850 × 2000 mm pages are reduced to A4 (15%).": { pages: [[2000, 850]] },
   "A4 pages are enlarged to A3 (141%).": {
     pages: [[210, 297]],
@@ -110,4 +113,9 @@ test("a poster page that is not selected does not hold its job", () => {
 test("a job is rerouted only at the size that its owner agreed to", () => {
   assert.equal(findChangedTerms(quoteOf(posterOnA3), quoteOf(poster)), "different");
   assert.equal(findChangedTerms(quoteOf(poster), quoteOf(poster)), undefined);
+});
+
+test("an envelope keeps its size at a printer for which the box renders it", () => {
+  const printer = { media: [a4, "iso_dl_110x220mm"], formats: ["application/postscript"] };
+  assert.equal(quoteOf({ pages: [[220, 110]], printer }).resized, undefined);
 });

@@ -1,7 +1,7 @@
 // A school whose printer has given papers, with one job whose pages have given sizes.
 import type { ConversionEngine } from "../../../../daemon/domain/jobs/conversion-plan.ts";
 import { plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
-import { OddSizes } from "../../../../daemon/domain/jobs/paper-size.ts";
+import { OddSizes } from "../../../../daemon/domain/jobs/odd-sizes.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
 import type { QueueMode } from "../../../../daemon/domain/printers/printing.ts";
