@@ -148,6 +148,9 @@ export const copierSlicesFrom = 4;
 /** Periods and hours follow the place's calendar and its sites' time zones. Older boxes would count other days. */
 export const placeTimeFrom = 4;
 
+/** Every paper size can have a price, and large formats one by area or length. Older boxes would ignore them. */
+export const largeFormatPricesFrom = 4;
+
 /** A budget can limit each member to a share. Older boxes would ignore it. */
 export const budgetSharesFrom = 4;
 

@@ -27,8 +27,14 @@ export function MoneyInput({ first, suggested, onAmount, ...rest }: Props) {
       {...rest}
       value={suggested === undefined ? typed : formatAmount(language, suggested)}
       onChange={(event) => {
-        setTyped(event.currentTarget.value);
-        onAmount(readAmount(event.currentTarget.value));
+        const { value } = event.currentTarget;
+        const amount = readAmount(value);
+        // Keep the form from being sent, since it would take a mistyped amount for a field left empty.
+        event.currentTarget.setCustomValidity(
+          amount === undefined && value.trim() !== "" ? say("page.amount.wrong") : "",
+        );
+        setTyped(value);
+        onAmount(amount);
       }}
       onBlur={() => setBlurred(true)}
       error={

@@ -4,19 +4,10 @@ import type { PriceLineView } from "../../daemon/http/schemas/price-line.ts";
 import { formatCount } from "../../daemon/words/format.ts";
 import type { Language } from "../../daemon/words/index.ts";
 import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.ts";
+import { findPaperName } from "../../daemon/words/size-prices.ts";
 import { useWords, type Words } from "./words.tsx";
 
-const sizes: Readonly<Record<string, string>> = {
-  a0: "A0",
-  a1: "A1",
-  a2: "A2",
-  a3: "A3",
-  a4: "A4",
-  a5: "A5",
-  letter: "Letter",
-  legal: "Legal",
-  ledger: "Tabloid",
-};
+const unitSymbols = { area: "m²", length: "m" } as const;
 
 const formatFactor = (language: Language, permille: number): string[] =>
   permille === 1000 ? [] : [formatCount(language, permille / 1000)];
@@ -38,7 +29,9 @@ function describeLine({ say, money, language }: Words, line: PriceLineView): str
   const amount = money(line.amount);
   const price = [
     money(unitPrice),
-    ...formatFactor(language, permille),
+    ...(line.by
+      ? [`${formatCount(language, permille / 1000)} ${unitSymbols[line.by]}`]
+      : formatFactor(language, permille)),
     ...formatFactor(language, duplex),
   ].join(" × ");
   if (line.offered !== undefined) return say("portal.line.offered", { n: line.offered, amount });
@@ -62,7 +55,13 @@ function describeLine({ say, money, language }: Words, line: PriceLineView): str
   if (finished !== undefined) return say("portal.line.finished", { n: finished, price, amount });
   return say("portal.line", {
     pages: say(color ? "portal.use.color" : "portal.use.black", { n: impressions }),
-    size: sizes[size] ?? say("portal.line.other-size"),
+    size:
+      findPaperName(size) ??
+      line.millimetres
+        ?.map((side) => formatCount(language, side / 10))
+        .join(" × ")
+        .concat(" cm") ??
+      say("portal.line.other-size"),
     price,
     amount,
   });
@@ -79,7 +78,7 @@ export function PriceLines({ lines, refunded }: Props) {
     <>
       {lines.map((line) => (
         <Text
-          key={`${line.color} ${line.size} ${line.sheets} ${line.paperType} ${line.finished} ${line.finish} ${line.group} ${line.offered}`}
+          key={`${line.color} ${line.size} ${line.millimetres} ${line.sheets} ${line.paperType} ${line.finished} ${line.finish} ${line.group} ${line.offered}`}
           size="sm"
           className="figures"
         >

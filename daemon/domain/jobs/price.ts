@@ -25,7 +25,14 @@ import type { Offer } from "../limits/offer.ts";
 import type { SharedPurse } from "../limits/purse.ts";
 import type { Savings } from "../reports/saving.ts";
 import { foldForSearch } from "../search-text.ts";
-import { priceSide, type SidePrice, type SizePrices } from "./size-price.ts";
+import {
+  type LargeFormatPrices,
+  type PricedSize,
+  priceSide,
+  rebaseLargeFormat,
+  type SidePrice,
+  type SizePrices,
+} from "./size-price.ts";
 import type { Watermark } from "./watermark.ts";
 import type { SizeChange } from "./size-change.ts";
 
@@ -73,7 +80,14 @@ export interface PriceProfile extends Prices, LocalRecord {
  * A change to a price profile. Omitted fields stay; only a new profile needs both `mono` and `color`. `from`
  * schedules the change, and "never" cancels a scheduled one.
  */
-export type PriceChange = Pick<PriceProfile, "name"> & Partial<Prices> & { readonly from?: number | "never" };
+export interface PriceChange extends Partial<Omit<Prices, "sizes" | "largeFormat">> {
+  readonly name: PriceName;
+  /** Null removes a size's factor. */
+  readonly sizes?: Readonly<Partial<Record<PricedSize, number | null>>>;
+  /** Null removes the prices by area or length. */
+  readonly largeFormat?: LargeFormatPrices | null;
+  readonly from?: number | "never";
+}
 
 /**
  * Returns the price profile in force at a time, without any change scheduled for later. If a scheduled change
@@ -91,18 +105,26 @@ export function pricesAt({ next, ...profile }: PriceProfile, at: number): Omit<P
  * later date. A scheduled price that was the same as in `previous` takes its value from `current`. The other
  * scheduled prices are kept.
  */
-export function rebaseScheduledPrices<P extends Prices>(previous: Prices, current: Prices, scheduled: P): P {
+export function rebaseScheduledPrices<P extends Prices>(
+  previous: Prices,
+  current: Prices,
+  scheduled: P,
+): Omit<P, "largeFormat"> & Prices {
   const rebase = <T>(part: (prices: Prices) => T): T =>
     part(scheduled) === part(previous) ? part(current) : part(scheduled);
+  const { largeFormat: _, ...others } = scheduled;
   return {
-    ...scheduled,
+    ...others,
+    ...defined({
+      largeFormat: rebaseLargeFormat(previous.largeFormat, current.largeFormat, scheduled.largeFormat),
+    }),
     mono: rebase(({ mono }) => mono),
     color: rebase(({ color }) => color),
     duplex: rebase(({ duplex = 1000 }) => duplex),
     sheet: rebase(({ sheet = zero }) => sheet),
     finishing: rebase(({ finishing = zero }) => finishing),
     vat: rebase(({ vat = 0 }) => vat),
-    sizes: rebaseFactors(previous.sizes, current.sizes, scheduled.sizes, 1000),
+    sizes: rebaseFactors(previous.sizes, current.sizes, scheduled.sizes, { a3: 1000, a4: 1000, a5: 1000 }),
     groups: rebaseFactors(previous.groups, current.groups, scheduled.groups),
     ...(current.finishes || scheduled.finishes
       ? { finishes: rebaseFactors(previous.finishes, current.finishes, scheduled.finishes) }
@@ -122,14 +144,16 @@ function rebaseFactors<N extends number>(
   previous: Shares<N> = {},
   current: Shares<N> = {},
   scheduled: Shares<N> = {},
-  absent?: number,
+  absent: Shares<number> = {},
 ): Shares<N> {
   const names = new Set([...Object.keys(current), ...Object.keys(scheduled)]);
   const shares = [...names].map(
     (name) =>
       [
         name,
-        (scheduled[name] ?? absent) === (previous[name] ?? absent) ? current[name] : scheduled[name],
+        (scheduled[name] ?? absent[name]) === (previous[name] ?? absent[name])
+          ? current[name]
+          : scheduled[name],
       ] as const,
   );
   return Object.fromEntries(shares.flatMap(([name, share]) => (share === undefined ? [] : [[name, share]])));

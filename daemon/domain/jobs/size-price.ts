@@ -113,3 +113,20 @@ function borrowFactor(size: SizeClass, area: number, sizes: SizeFactors): number
   const factor = covering ? factorOf(covering) : toPermille((factorOf("a0") * area) / areaOfClass("a0"));
   return Math.max(factor, highestUpTo(area));
 }
+
+/** Carries a change from `previous` to `current` over to the scheduled prices that were not to change. */
+export function rebaseLargeFormat(
+  previous: LargeFormatPrices | undefined,
+  current: LargeFormatPrices | undefined,
+  scheduled: LargeFormatPrices | undefined,
+): LargeFormatPrices | undefined {
+  const stays = (part: keyof LargeFormatPrices): boolean => scheduled?.[part] === previous?.[part];
+  if (!stays("by")) return scheduled;
+  if (stays("mono") && stays("color")) return current;
+  if (!current || current.by !== scheduled?.by) return scheduled;
+  return {
+    by: current.by,
+    mono: (stays("mono") ? current : scheduled).mono,
+    color: (stays("color") ? current : scheduled).color,
+  };
+}

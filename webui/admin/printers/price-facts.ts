@@ -2,6 +2,7 @@
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { formatPercent } from "../../../daemon/words/format.ts";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
+import { formatLargeFormat, formatSizeFactors } from "../../../daemon/words/size-prices.ts";
 import type { Words } from "../../shared/words.tsx";
 import type { ConflictField } from "../parts/conflict.tsx";
 import { formatFactor } from "./price-factors.ts";
@@ -10,12 +11,27 @@ export type PriceFacts = Omit<PriceView, "name" | "version" | "next">;
 
 const listPriceLines = (
   { say, money, language }: Words,
-  { mono, color, sizes, duplex, sheet, finishing, finishes, paperTypes, copier, groups, vat }: PriceFacts,
+  {
+    mono,
+    color,
+    sizes: { a3 = 1000, a5 = 1000, ...moreSizes },
+    largeFormat,
+    duplex,
+    sheet,
+    finishing,
+    finishes,
+    paperTypes,
+    copier,
+    groups,
+    vat,
+  }: PriceFacts,
 ): [string, string][] => [
   [say("admin.price.mono"), money(mono)],
   [say("admin.price.color"), money(color)],
-  [say("admin.price.a3"), formatFactor(language, sizes.a3 ?? 1000)],
-  [say("admin.price.a5"), formatFactor(language, sizes.a5 ?? 1000)],
+  [say("admin.price.a3"), formatFactor(language, a3)],
+  [say("admin.price.a5"), formatFactor(language, a5)],
+  [say("admin.price.sizes"), formatSizeFactors(language, moreSizes)],
+  [say("admin.price.large"), formatLargeFormat({ language, money }, largeFormat)],
   [say("admin.price.duplex"), formatFactor(language, duplex)],
   [say("admin.price.sheet"), money(sheet)],
   [say("admin.price.finishing"), money(finishing)],
@@ -60,9 +76,30 @@ export function comparePrices(words: Words, mine: PriceFacts, theirs: PriceFacts
  * Returns only the prices that the administrator changed in the form. Other prices can already have a change
  * scheduled, which the form does not show. Sending those prices too would overwrite their scheduled values.
  */
-export const findChangedPrices = (current: PriceFacts, previous: PriceFacts): Partial<PriceFacts> => ({
-  ...findChangedFields(current, previous),
-  sizes: findChangedFields(current.sizes, previous.sizes),
+export function findChangedPrices(current: PriceFacts, previous: PriceFacts): Partial<PriceUpdate> {
+  const update = withRemovals(current, previous);
+  return {
+    ...findChangedFields<PriceUpdate>(update, previous),
+    sizes: findChangedFields(update.sizes, previous.sizes),
+  };
+}
+
+interface PriceUpdate extends Omit<PriceFacts, "sizes" | "largeFormat"> {
+  readonly sizes: { readonly [Size in keyof PriceFacts["sizes"]]?: number | null };
+  readonly largeFormat?: NonNullable<PriceFacts["largeFormat"]> | null;
+}
+
+/** Sets to null what only `previous` has, because the box keeps a price that a request leaves out. */
+export const withRemovals = (
+  current: PriceFacts,
+  previous: Partial<Pick<PriceFacts, "sizes" | "largeFormat">> = {},
+): PriceUpdate => ({
+  ...(previous.largeFormat ? { largeFormat: null } : {}),
+  ...current,
+  sizes: {
+    ...Object.fromEntries(Object.keys(previous.sizes ?? {}).map((size) => [size, null])),
+    ...current.sizes,
+  },
 });
 
 const findChangedFields = <T extends object>(current: T, previous: T): Partial<T> =>

@@ -24,8 +24,9 @@ import { RemoveButton } from "../parts/remove.tsx";
 import { FactorInput } from "./factor-input.tsx";
 import { FinishPrices, PaperTypePrices } from "./option-prices.tsx";
 import { PriceExample } from "./price-example.tsx";
-import { comparePrices, findChangedPrices, type PriceFacts } from "./price-facts.ts";
+import { comparePrices, findChangedPrices, type PriceFacts, withRemovals } from "./price-facts.ts";
 import { type GroupFactor, PriceGroups } from "./price-groups.tsx";
+import { type SizeDraft, SizePrices, toSizeDraft, toSizePrices } from "./size-prices.tsx";
 
 interface Props {
   readonly price?: PriceView;
@@ -39,6 +40,7 @@ interface Draft
     "mono" | "color" | "a3" | "a5" | "duplex" | "sheet" | "finishing" | "vat",
     number | undefined
   > {
+  readonly moreSizes: SizeDraft;
   readonly groups: readonly GroupFactor[];
   readonly copier: PriceView["copier"];
   readonly finishes: PriceView["finishes"];
@@ -50,6 +52,7 @@ const toDraft = (price: PriceView | undefined): Draft => ({
   color: price?.color,
   a3: price?.sizes.a3 ?? 1000,
   a5: price?.sizes.a5 ?? 1000,
+  moreSizes: toSizeDraft(price),
   duplex: price?.duplex ?? 1000,
   sheet: price?.sheet ?? 0,
   finishing: price?.finishing ?? 0,
@@ -66,6 +69,7 @@ function toPrices({
   color,
   a3,
   a5,
+  moreSizes,
   duplex,
   sheet,
   finishing,
@@ -75,7 +79,9 @@ function toPrices({
   groups,
   vat,
 }: Draft): PriceFacts | undefined {
+  const sizePrices = toSizePrices(moreSizes);
   if (
+    sizePrices === undefined ||
     mono === undefined ||
     color === undefined ||
     a3 === undefined ||
@@ -92,7 +98,8 @@ function toPrices({
   return {
     mono,
     color,
-    sizes: { a3, a5 },
+    ...sizePrices,
+    sizes: { ...sizePrices.sizes, a3, a5 },
     duplex,
     sheet,
     finishing,
@@ -112,7 +119,9 @@ export function PriceForm({ price, name: initialName = "", done }: Props) {
   const prices = toPrices(draft);
   const savedPrices = toPrices(toDraft(price));
   const changes =
-    prices && savedPrices && from !== "" ? { ...findChangedPrices(prices, savedPrices), from } : prices;
+    prices && savedPrices && from !== ""
+      ? { ...findChangedPrices(prices, savedPrices), from }
+      : prices && withRemovals(prices, savedPrices);
   const save = useApiAction(
     "PUT /api/v1/prices/{price}",
     (version: number) => ({ params: { price: name }, body: { ...changes, version } }),
@@ -132,6 +141,7 @@ export function PriceForm({ price, name: initialName = "", done }: Props) {
             <NameInput {...form.bind("name")} hint={say("admin.price.name.hint")} />
           )}
           <BasePriceFields draft={draft} put={form.setValues} />
+          <SizePrices draft={draft.moreSizes} change={form.set("moreSizes")} />
           <FinishPrices prices={draft.finishes} onChange={form.set("finishes")} />
           <PaperTypePrices prices={draft.paperTypes} onChange={form.set("paperTypes")} />
           <CopierPrices prices={draft.copier} change={form.set("copier")} />
@@ -332,7 +342,10 @@ function RemovePriceButton({
         await callApi("PUT /api/v1/prices/{price}", { params, body: prices });
         if (!next) return;
         const { day, ...scheduledPrices } = next;
-        await callApi("PUT /api/v1/prices/{price}", { params, body: { ...scheduledPrices, from: day } });
+        await callApi("PUT /api/v1/prices/{price}", {
+          params,
+          body: { ...withRemovals(scheduledPrices, prices), from: day },
+        });
       }}
       sentence={say("admin.price.removed", { name })}
       done={done}

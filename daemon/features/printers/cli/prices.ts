@@ -17,8 +17,9 @@ import { formatSkippedInput } from "../../../cli/list-files.ts";
 import { defined } from "../../../domain/defined.ts";
 import { formatPercent, readPercent } from "../../../words/format.ts";
 import { locales } from "../../../words/say.ts";
+import { formatLargeFormat, formatSizeFactors } from "../../../words/size-prices.ts";
 import type { PriceView } from "../routes/prices.ts";
-import { parseOptionPrices } from "./print-options.ts";
+import { collectPairs, parseOptionPrices, parsePairs } from "./print-options.ts";
 
 export const priceCommands = noun("price", [
   command("set <profile>", {
@@ -27,6 +28,8 @@ export const priceCommands = noun("price", [
       color: amount("cli.option.color"),
       a3: text("cli.option.a3").parse(parseFactor),
       a5: text("cli.option.a5").parse(parseFactor),
+      sizes: text("cli.option.sizes").parse(parseSizeFactors),
+      "large-format": text("cli.option.large-format").parse(parseLargeFormat),
       duplex: text("cli.option.duplex").parse(parseFactor),
       sheet: amount("cli.option.sheet"),
       finishing: amount("cli.option.finishing"),
@@ -40,7 +43,11 @@ export const priceCommands = noun("price", [
       from: text("cli.option.from"),
     },
     route: "PUT /api/v1/prices/{price}",
-    input: ({ a3, a5, ...prices }) => ({ ...prices, sizes: defined({ a3, a5 }) }),
+    input: ({ a3, a5, sizes = [], largeFormat, ...prices }) => ({
+      ...prices,
+      ...largeFormat,
+      sizes: collectPairs([...sizes, ...Object.entries(defined({ a3, a5 }))]),
+    }),
     show(context, { next, ...now }, { profile }) {
       const { say, money } = context;
       const terms = describePriceTerms(context, now);
@@ -61,7 +68,13 @@ export const priceCommands = noun("price", [
         ["thing.price", "name"],
         ["cli.head.mono", { money: "mono" }, "right"],
         ["cli.head.color", { money: "color" }, "right"],
-        ["cli.head.sizes", (profile) => formatSizeFactors(context, profile)],
+        [
+          "cli.head.sizes",
+          ({ sizes, largeFormat }) =>
+            [formatSizeFactors(context.language, sizes), formatLargeFormat(context, largeFormat)]
+              .filter(Boolean)
+              .join("; "),
+        ],
         ["admin.account.groups", ({ groups }) => formatFactors(context, groups)],
       ]),
   }),
@@ -109,10 +122,12 @@ function describePriceTerms(
     const named = Object.entries(byName).map(([name, price]) => `${name} ${money(price)}`);
     return named.length > 0 && say(`cli.price-set.${kind}`, { prices: named.join(", ") });
   };
-  const sizes = formatSizeFactors(context, prices);
+  const sizes = formatSizeFactors(language, prices.sizes);
   const groups = formatFactors(context, prices.groups);
   return flattenLines([
     sizes !== "" && say("cli.price-set.sizes", { times: sizes }),
+    prices.largeFormat &&
+      say("cli.price-set.large-format", { prices: formatLargeFormat(context, prices.largeFormat) }),
     duplex !== 1000 && say("cli.price-set.duplex", { times: formatFactor(context, duplex) }),
     sheet !== 0 && say("cli.price-set.sheet", { sheet: money(sheet) }),
     finishing !== 0 && say("cli.price-set.finishing", { finishing: money(finishing) }),
@@ -124,12 +139,6 @@ function describePriceTerms(
   ]);
 }
 
-const formatSizeFactors = (context: Context, { sizes }: Pick<PriceView, "sizes">): string =>
-  formatFactors(
-    context,
-    Object.fromEntries(Object.entries(sizes).map(([size, permille]) => [sizeNames[size] ?? size, permille])),
-  );
-
 const formatFactors = (context: Context, shares: Readonly<Record<string, number>>): string =>
   Object.entries(shares)
     .map(([name, permille]) => `${name} × ${formatFactor(context, permille)}`)
@@ -137,9 +146,6 @@ const formatFactors = (context: Context, shares: Readonly<Record<string, number>
 
 const formatFactor = ({ language }: Context, permille: number): string =>
   (permille / 1000).toLocaleString(locales[language]);
-
-/** Display names of the paper sizes. */
-const sizeNames: Readonly<Record<string, string>> = { a3: "A3", a4: "A4", a5: "A5", letter: "Letter" };
 
 /**
  * Parses price factors by group, such as "staff=0.5, visitor=2", into permille. A group with 0 pays nothing.
@@ -150,20 +156,38 @@ function parseGroupFactors(text: string): Record<string, number> {
     if (name === "" || extra.length > 0) throw usageError("cli.usage.shares", { text: share });
     return [name, times === "0" ? 0 : parseFactor(times)];
   });
-  return Object.fromEntries(shares);
+  return collectPairs(shares);
 }
 
 /**
  * Parses copier prices such as "mono=0.04, scan=0.01". With an empty text, copies cost the same as prints.
  */
 function parseCopierPrices(text: string): PriceView["copier"] {
-  return Object.fromEntries(
+  return collectPairs(
     splitList(text).map((each) => {
       const [, name = "", price = ""] = /^(mono|color|scan|fax)\s*=\s*(.+)$/.exec(each.trim()) ?? [];
       if (name === "") throw usageError("cli.usage.field", { text: each });
       return [name, parseAmount(price)];
     }),
   );
+}
+
+/** Parses "a0=16, a1=none". The box checks the sizes' names. */
+function parseSizeFactors(text: string): readonly (readonly [size: string, permille: number | null])[] {
+  return parsePairs(text, "a0=16").map(([size, times]) => [
+    size.toLowerCase(),
+    times === "none" ? null : parseFactor(times),
+  ]);
+}
+
+/** Parses "by=area, mono=4, color=12", or "none". */
+function parseLargeFormat(text: string): { largeFormat: NonNullable<PriceView["largeFormat"]> | null } {
+  if (text === "none") return { largeFormat: null };
+  const example = "by=area,mono=4,color=12";
+  const { by, mono, color, ...unknown } = collectPairs(parsePairs(text, example));
+  if ((by !== "area" && by !== "length") || !mono || !color || Object.keys(unknown).length > 0)
+    throw usageError("cli.usage.pair", { text, example });
+  return { largeFormat: { by, mono: parseAmount(mono), color: parseAmount(color) } };
 }
 
 /** Parses a percentage such as "20" or "5.5" into permille. */

@@ -5,7 +5,10 @@ import { defined } from "../../../domain/defined.ts";
 import type { QueueDefaultsView } from "../routes/print-options.ts";
 import type { QueueView } from "../routes/queues.ts";
 
-function parsePairs(text: string, example: string): readonly (readonly [name: string, value: string])[] {
+export function parsePairs(
+  text: string,
+  example: string,
+): readonly (readonly [name: string, value: string])[] {
   return splitList(text).map((pair) => {
     const [name = "", value = "", ...extra] = pair.split("=").map((part) => part.trim());
     if (name === "" || value === "" || extra.length > 0)
@@ -32,4 +35,11 @@ export const formatQueueDefaults = ({ say }: Context, queues: readonly QueueView
 
 /** Parses "staple=0.02, fold=0.01". */
 export const parseOptionPrices = (text: string, example: string): Record<string, number> =>
-  Object.fromEntries(parsePairs(text, example).map(([name, price]) => [name, parseAmount(price)]));
+  collectPairs(parsePairs(text, example).map(([name, price]) => [name, parseAmount(price)]));
+
+/** Turns pairs into an object. A name that comes twice is refused, because one of its values would be lost. */
+export function collectPairs<T>(pairs: readonly (readonly [name: string, value: T])[]): Record<string, T> {
+  const repeated = pairs.map(([name]) => name).find((name, place, names) => names.indexOf(name) < place);
+  if (repeated !== undefined) throw usageError("cli.usage.price-twice", { name: repeated });
+  return Object.fromEntries(pairs);
+}

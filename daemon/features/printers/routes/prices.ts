@@ -1,5 +1,6 @@
 // Routes of price profiles.
 import { z } from "zod";
+import { largeFormatMeasures, type PricedSize, pricedSizes } from "../../../domain/jobs/size-price.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import {
   amount,
@@ -13,16 +14,33 @@ import {
 } from "../../../http/schemas/shapes.ts";
 import { finishPrices, paperTypePrices } from "./print-options.ts";
 
-const buildSizeFactorsSchema = (size: z.ZodExactOptional<z.ZodInt>) =>
-  z
-    .object({ a3: size, a4: size, a5: size, letter: size, other: size })
-    .meta(note("permille of the price of A4", "pour mille du prix de l'A4"));
+const forEachSize = <T>(factor: T) =>
+  Object.fromEntries(pricedSizes.map((size) => [size, factor])) as Record<PricedSize, T>;
 /**
  * The price factor of a paper size cannot be 0. To make pages free, set the price itself to 0, which is
  * visible in price lists.
  */
-const sizesIn = buildSizeFactorsSchema(z.int().min(1).max(100_000).exactOptional());
-const sizesOut = buildSizeFactorsSchema(z.int().min(0).exactOptional());
+const sizesIn = z
+  .strictObject(forEachSize(z.int().min(1).max(100_000).nullable().exactOptional()))
+  .meta(
+    note(
+      "permille of the price of A4; null removes a factor",
+      "pour mille du prix de l'A4 ; null retire un facteur",
+    ),
+  );
+export const sizesOut = z
+  .object(forEachSize(z.int().min(0).exactOptional()))
+  .meta(note("permille of the price of A4", "pour mille du prix de l'A4"));
+const buildLargeFormatSchema = <T extends z.ZodType>(price: T) =>
+  z
+    .strictObject({ by: z.enum(largeFormatMeasures), mono: price, color: price })
+    .meta(
+      note(
+        "prices of a square metre, or of a metre of the longer side, for pages above A3 whose size has no factor",
+        "prix du mètre carré, ou du mètre de grand côté, des pages plus grandes que l'A3 dont le format n'a pas de facteur",
+      ),
+    );
+export const largeFormatOut = buildLargeFormatSchema(moneyOut);
 /** Price factors by user group. A group with 0 pays nothing. */
 const groups = z
   .record(groupName, z.int().min(0).max(100_000))
@@ -37,6 +55,7 @@ const pricesOut = {
   mono: moneyOut,
   color: moneyOut,
   sizes: sizesOut,
+  largeFormat: largeFormatOut.exactOptional(),
   duplex: z.int(),
   sheet: moneyOut,
   finishing: moneyOut,
@@ -81,6 +100,8 @@ export const priceRoutes = defineRoutes("prices", {
       mono: amount.exactOptional(),
       color: amount.exactOptional(),
       sizes: sizesIn.default({}),
+      /** Null removes these prices. */
+      largeFormat: buildLargeFormatSchema(amount).nullable().exactOptional(),
       /** Price of each side of a two-sided sheet, in permille of the one-sided price. */
       duplex: z.int().min(1).max(1_000).exactOptional(),
       /** Price per sheet of paper. */
@@ -98,7 +119,7 @@ export const priceRoutes = defineRoutes("prices", {
        * Prices for copies, scans and faxes made at copiers. They replace all the stored copier prices. By
        * default a copy costs the same as a print, and scans and faxes are free.
        */
-      copier: buildCopierPricesSchema(amount).exactOptional(),
+      copier: buildCopierPricesSchema(amount).strict().exactOptional(),
       /**
        * Price factors by user group; replaces all stored ones. A user in several groups gets the lowest
        * factor.

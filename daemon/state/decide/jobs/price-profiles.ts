@@ -11,7 +11,7 @@ import {
 } from "../../../domain/jobs/price.ts";
 import { plainPaper } from "../../../domain/jobs/print-options.ts";
 import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, printOptionsFrom } from "../../feature-levels.ts";
+import { hasLevel, largeFormatPricesFrom, printOptionsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
@@ -52,14 +52,18 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
   const { mono = basis?.mono, color = basis?.color } = change;
   if (mono === undefined || color === undefined || (isLater && !before))
     return badInput("price", "new-price", { name });
+  const { largeFormat, ...merged } = { ...pricesOf(basis), ...change };
+  const factors = Object.entries({ ...basis?.sizes, ...change.sizes });
   const prices: Prices = {
-    ...pricesOf(basis),
-    ...change,
+    ...merged,
+    ...(largeFormat ? { largeFormat } : {}),
     mono,
     color,
-    sizes: { ...basis?.sizes, ...change.sizes },
+    sizes: Object.fromEntries(factors.filter(([, factor]) => factor !== null)),
   };
-  const problem = validatePrices(prices) ?? checkOptionPrices(view, prices);
+  const problem = validatePrices(prices) ?? checkOptionPrices(view, prices) ?? checkSizePrices(view, prices);
+  // A job whose paper type is `auto` names none, so this surcharge would never apply.
+  if (change.paperTypes?.["auto"] !== undefined) return badInput("paperType", "plain-paper");
   if (problem) return problem;
   const planned = from !== "never" && stored?.next && stored.next.from > view.at ? stored.next : undefined;
   const scheduled = isLater
@@ -75,6 +79,16 @@ function setPrice(command: Command<"set-price">, view: View): PriceProfile | Ref
   view.put(keys.price(profile.name), profile);
   auditChange(view, command, "price set", profile.name);
   return profile;
+}
+
+/** The sizes whose factors boxes of every feature level apply. */
+const officeSizes: readonly string[] = ["a3", "a4", "a5", "letter", "other"];
+
+function checkSizePrices(view: View, { sizes, largeFormat }: Prices): Refusal | undefined {
+  if (largeFormat && Math.min(largeFormat.mono, largeFormat.color) < 0)
+    return badInput("price", "too-small", { n: 0 });
+  const needsLevel = largeFormat || Object.keys(sizes).some((size) => !officeSizes.includes(size));
+  return needsLevel && !hasLevel(view, largeFormatPricesFrom) ? refuse("upgrade-under-way") : undefined;
 }
 
 const maxPricedPaperTypes = 64;

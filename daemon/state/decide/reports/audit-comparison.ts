@@ -61,19 +61,29 @@ const user = compare("/q/user/", (record, login) => {
 const unlessNeutral = (permille: number | undefined) => (permille === 1_000 ? undefined : permille);
 
 /** Default values count as absent, so that a form which sends them (a sheet at 0.00) shows no change. */
-const price = compare("/q/price/", ({ mono, color, sheet, finishing, duplex, sizes, vat, next }) => ({
-  mono,
-  color,
-  sheet: sheet || undefined,
-  finishing: finishing || undefined,
-  duplex: unlessNeutral(duplex),
-  a3: unlessNeutral(sizes?.a3),
-  a5: unlessNeutral(sizes?.a5),
-  vat: vat || undefined,
-  nextFrom: next?.from,
-  nextMono: next?.mono,
-  nextColor: next?.color,
-}));
+const price = compare(
+  "/q/price/",
+  ({ mono, color, sheet, finishing, duplex, sizes, largeFormat, vat, next }) => ({
+    mono,
+    color,
+    sheet: sheet || undefined,
+    finishing: finishing || undefined,
+    duplex: unlessNeutral(duplex),
+    a3: unlessNeutral(sizes?.a3),
+    a5: unlessNeutral(sizes?.a5),
+    sizeFactors: Object.entries(sizes ?? {})
+      .filter(([size]) => size !== "a3" && size !== "a5")
+      .map(([size, permille]) => `${size.toUpperCase()} × ${permille / 1000}`),
+    ...(largeFormat && {
+      [`${largeFormat.by}Mono`]: largeFormat.mono,
+      [`${largeFormat.by}Color`]: largeFormat.color,
+    }),
+    vat: vat || undefined,
+    nextFrom: next?.from,
+    nextMono: next?.mono,
+    nextColor: next?.color,
+  }),
+);
 
 const pickQuota = (quota: Quota | undefined): AuditValues | undefined =>
   quota && {

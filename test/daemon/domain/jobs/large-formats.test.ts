@@ -1,0 +1,155 @@
+// Tests the paper and the price of posters, banners and other odd sizes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { fc } from "../../../runner/properties.ts";
+import { planPrint } from "../../../../daemon/domain/jobs/conversion-plan.ts";
+import { nameCustomSize } from "../../../../daemon/domain/jobs/custom-sizes.ts";
+import { OddSizes } from "../../../../daemon/domain/jobs/odd-sizes.ts";
+import { type Millimetres, toPoints } from "../../../../daemon/domain/jobs/paper-size.ts";
+import { type PackedFacts, packFacts, plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+import { pricedSizes } from "../../../../daemon/domain/jobs/size-price.ts";
+import { chooseOfferedSides, toPrintSequence } from "../../../../daemon/domain/limits/offered-pages.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import type { PriceName } from "../../../../daemon/domain/ids.ts";
+import { collection, group, integer, keyword, range } from "../../../../daemon/ipp-protocol/build.ts";
+import { type Attribute, tags } from "../../../../daemon/ipp-protocol/message.ts";
+import {
+  quoteCheapestImpressions,
+  quoteDocument,
+  quoteFirstImpressions,
+  rebaseScheduledPrices,
+  type UserPrices,
+} from "../../../../daemon/domain/jobs/price.ts";
+import { ticketAttributes } from "../../../../daemon/printing/printers/drivers/ipp-job-attributes.ts";
+import { readAnnouncedCapabilities } from "../../../../daemon/printing/printers/drivers/ipp-messages.ts";
+import { paperNames } from "../../../../daemon/words/size-prices.ts";
+
+function documentOf(...all: readonly Millimetres[]): PackedFacts {
+  const sizes = new OddSizes();
+  const pages = all.map((size) => ({ color: false, size: sizes.classOf(...toPoints(size)) }));
+  return packFacts({ pages, ...sizes.facts, copiesInside: 1, engine: "" });
+}
+
+const banner = [850, 2000] as const;
+const base: UserPrices = {
+  name: "wide" as PriceName,
+  mono: money(1000),
+  color: money(5000),
+  sizes: { a3: 2000 },
+};
+const largeFormat = { by: "area", mono: money(100_000), color: money(200_000) } as const;
+const byArea = { ...base, largeFormat };
+const costOf = (prices: UserPrices, ...sizes: readonly Millimetres[]): number =>
+  quoteDocument(documentOf(...sizes), plainTicket, prices).total;
+
+test("a page above A3 costs its own factor, or else its area or its length", () => {
+  assert.equal(costOf(byArea, banner), 170_000);
+  assert.equal(costOf(byArea, [850, 1200]), 102_000, "a size near A0 is not taken for A0");
+  assert.equal(costOf(byArea, [210, 297], [297, 420]), 3000);
+  assert.equal(costOf({ ...base, largeFormat: { ...largeFormat, by: "length" } }, [2000, 850]), 200_000);
+  assert.equal(
+    costOf({ ...byArea, sizes: { a0: 16_000, "arch-e": 20_000 } }, [841, 1189], [914, 1219]),
+    36_000,
+  );
+  assert.equal(costOf(base, banner), 3400, "without a price, it costs 1.7 times A0, which costs as A3");
+});
+
+test("every size that can have a price has a name", () => {
+  assert.deepEqual(pricedSizes.toSorted(), [...Object.keys(paperNames), "large", "other"].toSorted());
+});
+
+test("a page that holds another never costs less", () => {
+  const side = fc.integer({ min: 100, max: 1500 });
+  const lists = fc.constantFrom({}, { a3: 2000 }, { a3: 2000, a0: 16_000 }, { a3: 2000, a2: 4000, a1: 8000 });
+  fc.assert(
+    fc.property(
+      side,
+      side,
+      fc.integer({ min: 30, max: 500 }),
+      lists,
+      (width, length, more, sizes) =>
+        costOf({ ...base, sizes }, [width + more, length + more]) >=
+        costOf({ ...base, sizes }, [width, length]),
+    ),
+  );
+});
+
+test("each of several odd sizes costs its own area, in a range of pages, a stopped print and an offer too", () => {
+  const facts = documentOf(banner, [210, 297], [500, 1000], [600, 3000]);
+  assert.deepEqual(
+    quoteDocument(facts, plainTicket, byArea).lines.map(({ amount }) => amount),
+    [170_000, 1000, 50_000, 180_000],
+  );
+  assert.equal(quoteDocument(facts, { ...plainTicket, pageRanges: [[3, 3]] }, byArea).total, 50_000);
+  assert.equal(quoteFirstImpressions(facts, plainTicket, byArea, 3).total, 221_000);
+  assert.equal(quoteCheapestImpressions(facts, plainTicket, byArea, 2).total, 51_000);
+  assert.equal(
+    chooseOfferedSides(toPrintSequence(facts, plainTicket, byArea), { pages: 3 }).use.amount,
+    221_000,
+  );
+});
+
+test("a hundred different sizes are grouped, at little more than their area", () => {
+  const sizes = Array.from({ length: 100 }, (_, n): Millimetres => [800, 2000 + 10 * n]);
+  const excess = costOf(byArea, ...sizes) / (100 * costOf(byArea, [800, 2495]));
+  assert.ok(excess >= 1 && excess < 1.01, String(excess));
+});
+
+test("a change made in the meantime reaches the scheduled prices that were not to change", () => {
+  const scheduled = {
+    ...base,
+    from: 1,
+    sizes: { a0: 1000 },
+    largeFormat: { ...largeFormat, mono: money(7) },
+  };
+  const rebased = rebaseScheduledPrices(
+    byArea,
+    { ...base, largeFormat: { ...largeFormat, color: money(9) } },
+    scheduled,
+  );
+  assert.deepEqual([rebased.sizes, rebased.largeFormat], [{ a0: 1000 }, { by: "area", mono: 7, color: 9 }]);
+  assert.equal(rebaseScheduledPrices(byArea, base, { ...byArea, from: 1 }).largeFormat, undefined);
+});
+
+/** Returns the attributes that a printer with these papers gets for one page. */
+function send(papers: Attribute, size: Millimetres, ticket = plainTicket): readonly Attribute[] {
+  const groups = [group(tags.printer, [papers, keyword("document-format-supported", "application/pdf")])];
+  const printer = readAnnouncedCapabilities({ version: [2, 0], code: 0, requestId: 1, groups }, 1);
+  const plan = planPrint(ticket, documentOf(size), "application/pdf", printer, ["ghostscript"]);
+  assert.ok(!("lacks" in plan), JSON.stringify(plan));
+  return ticketAttributes(plan.printerTicket, printer);
+}
+const cutTo = (width: number, length: number): readonly Attribute[] => [
+  collection("media-col", [
+    collection("media-size", [integer("x-dimension", width * 100), integer("y-dimension", length * 100)]),
+  ]),
+];
+const a4 = "iso_a4_210x297mm";
+
+test("a roll is cut to the page, which shrinks only if it is too wide", () => {
+  const roll = keyword("media-supported", a4, "roll_min_210x279mm", "roll_max_914x18000mm");
+  assert.deepEqual(send(roll, banner), cutTo(850, 2000));
+  assert.deepEqual(send(roll, [1189, 841]), cutTo(841, 1189));
+  assert.deepEqual(send(roll, [1828, 4000]), cutTo(914, 2000));
+  const fixedWidth = collection("media-size-supported", [
+    integer("x-dimension", 91_400),
+    range("y-dimension", 20_000, 2 ** 31 - 1),
+  ]);
+  assert.deepEqual(send(fixedWidth, banner), cutTo(914, 2000));
+});
+
+test("an office printer gets a custom size only when it is asked for", () => {
+  const office = keyword("media-supported", a4, "custom_min_3x5in", "custom_max_8.5x14in");
+  assert.deepEqual(send(office, [190, 339]), [keyword("media", a4)]);
+  assert.deepEqual(
+    send(office, [190, 339], { ...plainTicket, media: nameCustomSize([190, 339]) }),
+    cutTo(190, 339),
+  );
+});
+
+test("a press that names hundreds of papers with their types gets its own name for plain A3", () => {
+  const media = "iso_a3_297x420mm";
+  const typed = Array.from({ length: 600 }, (_, n) => `${a4}-type-${n}`);
+  const press = keyword("media-supported", `${media}-envelope`, ...typed, `${media}-auto`);
+  assert.deepEqual(send(press, [297, 420], { ...plainTicket, media }), [keyword("media", `${media}-auto`)]);
+});
