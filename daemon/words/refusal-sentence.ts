@@ -50,6 +50,12 @@ function toQuotaFacts(facts: Facts): Facts {
 
 /** Facts that choose a sentence without appearing in it. */
 export const selectingFacts: ReadonlySet<string> = new Set([
+  "apple",
+  "archive",
+  "drawing",
+  "ebook",
+  "picture",
+  "recording",
   "voucher",
   "shared",
   "wideRule",

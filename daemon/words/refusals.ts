@@ -150,12 +150,17 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   "document-font-missing": unprintable,
   "document-for-browser": notPrintedHere,
   "document-for-mail": notPrintedHere,
-  "document-for-program": notPrintedHere,
+  "document-for-program": { ...notPrintedHere, more: { drawing: ["drawing"] } },
   "document-format-not-supported": {
-    ipp: "client-error-document-format-not-supported",
-    http: 415,
-    reason: "unsupported-document-format",
-    more: { other: ["other"] },
+    ...notPrintedHere,
+    more: {
+      other: ["other"],
+      apple: ["apple"],
+      archive: ["archive"],
+      ebook: ["ebook"],
+      picture: ["picture"],
+      recording: ["recording"],
+    },
   },
   "document-locked": {
     ipp: "client-error-document-password-error",

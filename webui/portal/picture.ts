@@ -1,5 +1,4 @@
-// Converts pictures that the box does not print (PNG, WebP, GIF) to JPEG in the browser, which reads them
-// all.
+// Converts pictures to JPEG in the browser, which reads more formats than a box, such as AVIF.
 
 /** Formats that the box accepts without conversion. */
 const nativeFormats = ["image/jpeg", "application/pdf"];

@@ -14,6 +14,7 @@ const extensions: Readonly<Record<string, string>> = {
   "application/msword": ".doc,.xls,.ppt",
   "application/postscript": ".ps",
   "application/rtf": ".rtf",
+  "application/vnd.ms-xpsdocument": ".xps,.oxps",
   "application/vnd.oasis.opendocument.presentation": ".odp",
   "application/vnd.oasis.opendocument.spreadsheet": ".ods",
   "application/vnd.oasis.opendocument.text": ".odt",

@@ -21,6 +21,9 @@ export const officeFormats = [
   "application/vnd.openxmlformats-officedocument.wordprocessingml.document",
 ] as const;
 
+/** XPS, which stands for OpenXPS too. */
+export const xpsFormat = "application/vnd.ms-xpsdocument";
+
 export type DocumentFormat =
   | (typeof officeFormats)[number]
   | "application/pdf"
@@ -28,12 +31,16 @@ export type DocumentFormat =
   | "application/postscript"
   | "application/vnd.hp-PCL"
   | "application/vnd.hp-PCLXL"
+  | typeof xpsFormat
+  | "image/bmp"
+  | "image/gif"
   | "image/heic"
   | "image/jpeg"
   | "image/png"
   | "image/pwg-raster"
   | "image/tiff"
   | "image/urf"
+  | "image/webp"
   | "text/plain"
   | "application/octet-stream";
 
@@ -42,9 +49,13 @@ const formatsConvertedToPdf: ReadonlySet<DocumentFormat> = new Set<DocumentForma
   ...officeFormats,
   "application/PCLm", // PCLm is already a PDF, with a marker comment for printers that read only this subset.
   "application/postscript",
+  xpsFormat,
+  "image/bmp",
+  "image/gif",
   "image/heic",
   "image/png",
   "image/tiff",
+  "image/webp",
   "text/plain",
 ]);
 

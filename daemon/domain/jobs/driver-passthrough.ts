@@ -13,6 +13,7 @@ import {
   plainTicket,
   type Ticket,
   toPrintFormat,
+  xpsFormat,
 } from "./document.ts";
 import type { DriverOption } from "./driver-file.ts";
 import { finishesOf, withFinishes } from "./finishings.ts";
@@ -70,11 +71,11 @@ export function formatAsOriginal(
 ): DocumentFormat | undefined {
   if (queue.raw) return rawQueueCountedFormats.find((format) => format === recognized) ?? unknownFormat;
   if (queue.driver && recognized === queue.driver.language) return recognized;
-  return passesUncounted(queue) &&
-    isRefusal(recognized) &&
-    recognized.refused === "document-format-not-supported"
-    ? unknownFormat
-    : undefined;
+  // A driver's XPS holds print settings that conversion would lose.
+  const isUnknown = isRefusal(recognized)
+    ? recognized.refused === "document-format-not-supported"
+    : recognized === xpsFormat;
+  return passesUncounted(queue) && isUnknown ? unknownFormat : undefined;
 }
 
 /**

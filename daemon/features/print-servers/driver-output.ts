@@ -5,7 +5,7 @@ import { createHash } from "node:crypto";
 import { chown, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
+import { type DocumentFormat, xpsFormat } from "../../domain/jobs/document.ts";
 import type { QueueDriver } from "../../domain/printers/queue-driver.ts";
 import { sniffFormat } from "../../printing/documents/format-detection.ts";
 import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
@@ -62,9 +62,10 @@ export async function createDriverTrials(cups: string): Promise<DriverTrials> {
       } as const;
       execFile("cupsfilter", args, { ...options, ...user }, (error, file) => {
         const writes = error === null && file.length > 0 ? sniffFormat(file) : undefined;
-        // Plain text from a driver is really printer commands, so it counts as unknown.
+        // Plain text from a driver is really printer commands, and the print settings in XPS are not read, so
+        // both count as unknown.
         resolve(
-          writes === undefined || writes === "text/plain"
+          writes === undefined || writes === "text/plain" || writes === xpsFormat
             ? { writes: "unknown" }
             : { writes, file, driver: describeDriver(text) },
         );

@@ -1,7 +1,7 @@
 // Builds a queue's DNS-SD announcement for printer discovery (Bonjour Printing Specification 1.2.1, RFC
 // 6763). It summarises the response to Get-Printer-Attributes. Pure.
 import { defined } from "../../domain/defined.ts";
-import { officeFormats } from "../../domain/jobs/document.ts";
+import { officeFormats, xpsFormat } from "../../domain/jobs/document.ts";
 import { derivePrinterUuid, deviceCommands } from "./printer/identity.ts";
 import { listUrfValues } from "./printer/raster.ts";
 import type { QueueOffer } from "./queue-capabilities.ts";
@@ -62,7 +62,14 @@ const largestPaper = ({ media, sizeRanges }: QueueOffer): string =>
   )?.[0] ?? "<legal-A4";
 
 /** Formats that are not announced: people upload them on the web page, but no print client sends them. */
-const unannouncedFormats: ReadonlySet<string> = new Set([...officeFormats, "application/octet-stream"]);
+const unannouncedFormats: ReadonlySet<string> = new Set([
+  ...officeFormats,
+  xpsFormat,
+  "image/bmp",
+  "image/gif",
+  "image/webp",
+  "application/octet-stream",
+]);
 
 /** Builds a queue's DNS-SD announcement, with its TXT record, for one listener. */
 export function buildAdvertisement(

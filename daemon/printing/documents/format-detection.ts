@@ -12,6 +12,7 @@ import {
 } from "./driver-files/splitter.ts";
 import { detectOfficeFormat, guessOfficeFormat } from "./office-archive.ts";
 import { detectViewerKind, detectXmlOfficeFormat } from "./text-kind.ts";
+import { drawingRefusal, refuseBinaryFile } from "./unprintable-kinds.ts";
 
 /** PDF readers accept their magic anywhere in the first 1024 bytes (ISO 32000-1 annex H). */
 const pdfMagicWindow = 1024;
@@ -41,8 +42,16 @@ const magics: readonly (readonly [start: string, format: DocumentFormat])[] = [
   ["\x04%!", "application/postscript"],
 ];
 
-/** Matches the `ftyp` box that starts a HEIF file with HEVC pictures (ISO/IEC 23008-12 annex B). */
-const heic = /^.{4}ftyp(?:hei[cxms]|hevc|mif1)/s;
+/** Pictures whose first letters alone could also begin a text or another format. */
+const picturePatterns: readonly (readonly [start: RegExp, format: DocumentFormat])[] = [
+  [/^.{4}ftyp(?:hei[cxms]|hevc|mif1)/s, "image/heic"], // ISO/IEC 23008-12 annex B
+  [/^GIF8[79]a.*\0/s, "image/gif"],
+  [/^BM.{12}[\x0c\x28\x34\x38\x40\x6c\x7c]\0{3}/s, "image/bmp"], // Each version has a header of its own length.
+  [/^RIFF.{4}WEBPVP8/s, "image/webp"],
+];
+
+/** Other archives and media files, whose start may hold a PDF or read as text. */
+const otherContainer = /^(?:\0{3}.(?:ftyp|JXL )|Rar!\x1a|7z\xbc\xaf|.{257}ustar(?: {2})?\0)/s;
 
 /**
  * Patterns for formats that would otherwise pass as plain text: PostScript after blank lines or comments, and
@@ -69,11 +78,15 @@ export function sniffFormat(start: Uint8Array): DocumentFormat | undefined {
   const head = Buffer.from(start.buffer, start.byteOffset, Math.min(start.length, sniffBytes)).toString(
     "latin1",
   );
-  const [, format] = magics.find(([magic]) => head.startsWith(magic)) ?? [];
+  const [, format] =
+    magics.find(([magic]) => head.startsWith(magic)) ??
+    picturePatterns.find(([pattern]) => pattern.test(head)) ??
+    [];
   if (format) return format;
-  if (head.slice(0, pdfMagicWindow).includes("%PDF")) return "application/pdf";
-  if (heic.test(head)) return "image/heic";
+  // An archive that begins with an uncompressed PDF must not pass for that one file.
   if (head.startsWith(zipMagic)) return detectOfficeFormat(start);
+  if (otherContainer.test(head)) return undefined;
+  if (head.slice(0, pdfMagicWindow).includes("%PDF")) return "application/pdf";
   if (latePostScript.test(head)) return "application/postscript";
   if (labelLanguage.test(head)) return undefined;
   const text = decodeStartAsText(start);
@@ -155,15 +168,16 @@ async function detectFormatAfterHeader(readFirst: StreamStart["first"]): Promise
 async function detectFormatInArchive(
   start: Uint8Array,
   readFirst: StreamStart["first"],
-): Promise<DocumentFormat | undefined> {
+): Promise<DocumentFormat | Refusal | undefined> {
   if (!Buffer.from(start.subarray(0, zipMagic.length)).equals(Buffer.from(zipMagic, "latin1")))
     return undefined;
   for (let bytes = 4 * sniffBytes; bytes <= archiveSniffBytes; bytes *= 4) {
     const longerStart = await readFirst(bytes);
     const format = detectOfficeFormat(longerStart);
-    if (format || longerStart.length < bytes) return format;
+    if (format || longerStart.length < bytes) return format ?? refuseBinaryFile(longerStart);
   }
-  return guessOfficeFormat(await readFirst(archiveSniffBytes));
+  const longestStart = await readFirst(archiveSniffBytes);
+  return guessOfficeFormat(longestStart) ?? refuseBinaryFile(longestStart);
 }
 
 /**
@@ -172,5 +186,6 @@ async function detectFormatInArchive(
  */
 function refuseFormat(start: Uint8Array): Refusal {
   const viewer = detectViewerKind(decodeStartAsText(start) ?? "");
-  return refuse(viewer === undefined ? "document-format-not-supported" : `document-for-${viewer}`);
+  if (viewer === undefined) return refuseBinaryFile(start);
+  return viewer === "drawing" ? drawingRefusal : refuse(`document-for-${viewer}`);
 }

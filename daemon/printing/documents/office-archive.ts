@@ -1,7 +1,7 @@
-// Recognises office documents in a ZIP archive by the names and contents of its entries, in any order
+// Recognises office and XPS documents in a ZIP archive by the names and contents of its entries, in any order
 // (APPNOTE 6.3 §4.3.7).
 import { constants, inflateRawSync } from "node:zlib";
-import type { DocumentFormat } from "../../domain/jobs/document.ts";
+import { type DocumentFormat, xpsFormat } from "../../domain/jobs/document.ts";
 
 const opendocument = "application/vnd.oasis.opendocument";
 const openxml = "application/vnd.openxmlformats-officedocument";
@@ -11,25 +11,31 @@ interface Kind {
    * Matches the content type of the format's main part, in `[Content_Types].xml` (ECMA-376 part 2 §10.1.2).
    */
   readonly part?: RegExp;
-  readonly folder?: string;
+  /** Matches the name of an entry that only this format has. */
+  readonly entry?: RegExp;
   readonly format: DocumentFormat;
 }
 
 const kinds: readonly Kind[] = [
   {
     part: /(?:wordprocessingml|ms-word)\.[\w.]{1,64}\.main\+xml/,
-    folder: "word/",
+    entry: /^word\//,
     format: `${openxml}.wordprocessingml.document`,
   },
   {
     part: /(?:spreadsheetml|ms-excel)\.[\w.]{1,64}\.main\+xml/,
-    folder: "xl/",
+    entry: /^xl\//,
     format: `${openxml}.spreadsheetml.sheet`,
   },
   {
     part: /(?:presentationml|ms-powerpoint)\.[\w.]{1,64}\.main\+xml/,
-    folder: "ppt/",
+    entry: /^ppt\//,
     format: `${openxml}.presentationml.presentation`,
+  },
+  {
+    part: /xps-fixeddocumentsequence\+xml/,
+    entry: /\.(?:fdseq|fdoc|fpage)(?:$|\/|\.rels)/i,
+    format: xpsFormat,
   },
   { format: `${opendocument}.text` },
   { format: `${opendocument}.spreadsheet` },
@@ -48,6 +54,7 @@ const typeDeclarations: Readonly<Record<string, RegExp>> = {
 
 /** Other entries that only office programs write. */
 const typicalEntries: readonly (readonly [entry: RegExp, format: DocumentFormat])[] = [
+  [/^Documents\/\d+\/(?:Resources|Metadata)\/|^Metadata\/\w+_PT\.xml|^Resources\/[\w/-]+\.odttf/i, xpsFormat],
   [/^(?:_rels|docProps|customXml)\//, `${openxml}.wordprocessingml.document`],
   [/^(?:Configurations2|Thumbnails)\/|^(?:content|styles|settings|meta)\.xml$/, `${opendocument}.text`],
 ];
@@ -64,9 +71,8 @@ export function detectOfficeFormat(start: Uint8Array): DocumentFormat | undefine
     // Some programs write paths with backslashes.
     const path = name.replaceAll("\\", "/");
     const kind = kinds.find(
-      ({ part, folder, format }) =>
-        (part ? part.test(declaration) : declaration.includes(format)) ||
-        (folder !== undefined && path.startsWith(folder)),
+      ({ part, entry, format }) =>
+        (part ? part.test(declaration) : declaration.includes(format)) || entry?.test(path),
     );
     if (kind) return kind.format;
   }
@@ -79,7 +85,7 @@ export function detectOfficeFormat(start: Uint8Array): DocumentFormat | undefine
  * guess was right.
  */
 export function guessOfficeFormat(start: Uint8Array): DocumentFormat | undefined {
-  const names = [...readEntries(start)].map(({ name }) => name);
+  const names = listEntryNames(start);
   return typicalEntries.find(([entry]) => names.some((name) => entry.test(name)))?.[1];
 }
 
@@ -91,6 +97,10 @@ export function isLockedArchive(archive: Uint8Array): boolean {
   const manifest = readEntries(archive).find(({ name }) => name === "META-INF/manifest.xml");
   return /<(?:\w+:)?encryption-data\b/.test(manifest?.read() ?? "");
 }
+
+/** Lists the entries that begin in these bytes; none if they are no archive. */
+export const listEntryNames = (start: Uint8Array): string[] =>
+  [...readEntries(start)].map(({ name }) => name);
 
 interface Entry {
   readonly name: string;

@@ -3,7 +3,7 @@
 import type { DocumentFormat } from "../../domain/jobs/document.ts";
 
 /** The kind of program that displays the file properly and can print it. */
-export type ViewerKind = "browser" | "mail" | "program";
+export type ViewerKind = "browser" | "drawing" | "mail" | "program";
 
 const comments = String.raw`(?:<!--(?:(?!-->)[\s\S])*-->\s*)*`;
 
@@ -32,11 +32,9 @@ const mailerHeaders = /^(?:MIME-Version: *\d|Message-ID: *<|Received: *(?:from|b
 const savedPage =
   /^(?:From: .?<?Saved by |Snapshot-Content-Location:)|^Content-Type: multipart\/related;(?:.*\n[ \t])*.*type="?text\/html/im;
 
-/** Matches SVG drawings, calendar entries and vCards. */
-const otherProgramFormats = new RegExp(
-  `^BEGIN:V(?:CALENDAR|CARD)\\b|^(?:<\\?xml[^>]*>\\s*)?${comments}(?:<!doctype\\s+svg[^>]*>\\s*)?<svg[\\s>]`,
-  "i",
-);
+const calendarOrCard = /^BEGIN:V(?:CALENDAR|CARD)\b/i;
+
+const svgDrawing = new RegExp(`^(?:<\\?xml[^>]*>\\s*)?${comments}<(?:!doctype\\s+|\\w+:)?svg[\\s>]`, "i");
 
 /**
  * Finds the kind of program that a text file belongs to: a browser, a mail program or another. Returns
@@ -47,7 +45,8 @@ export function detectViewerKind(start: string): ViewerKind | undefined {
   if (webPage.test(text) || link.test(text)) return "browser";
   const [lines = ""] = mailHeader.exec(text) ?? [];
   if (mailerHeaders.test(lines)) return savedPage.test(lines) ? "browser" : "mail";
-  return otherProgramFormats.test(text) ? "program" : undefined;
+  if (svgDrawing.test(text)) return "drawing";
+  return calendarOrCard.test(text) ? "program" : undefined;
 }
 
 const opendocument = "application/vnd.oasis.opendocument";

@@ -9,9 +9,21 @@ export const documents = {
   "refused.document-for-browser": "This is a web page. Open it in your browser and print it from there.",
   "refused.document-for-mail": "This is an email. Open it in your mail app and print it from there.",
   "refused.document-for-program": "This file has to be printed from its own program.",
+  "refused.document-for-program.drawing":
+    "This is an SVG drawing. Open it in your browser and print it from there.",
   "refused.document-format-not-supported": "This printer can't read this kind of document. Send it as a PDF.",
   "refused.document-format-not-supported.other":
     "This printer can't read this kind of document. {other} can print it.",
+  "refused.document-format-not-supported.apple":
+    "This is a Pages, Numbers or Keynote file. Export it as a PDF and send that.",
+  "refused.document-format-not-supported.archive":
+    "This is an archive, such as a ZIP. Unpack it, then send each document.",
+  "refused.document-format-not-supported.ebook":
+    "This is an e-book. Print it from your reading app, or send a PDF.",
+  "refused.document-format-not-supported.picture":
+    "This kind of picture can't be printed here. Save it as a JPEG and send that.",
+  "refused.document-format-not-supported.recording":
+    "Video and sound can't be printed. For a still picture, send a screenshot.",
   "refused.document-locked": "This protected document can't be opened here. Save it as a PDF and send that.",
   "refused.document-password-error": "This document has a password. Type it on your page or at the printer.",
   "refused.document-portfolio":

@@ -13,10 +13,22 @@ export const documents: Translation<typeof english> = {
   "refused.document-for-browser": "C'est une page web. Ouvrez-la dans votre navigateur, puis imprimez-la.",
   "refused.document-for-mail": "C'est un e-mail. Ouvrez-le dans votre messagerie, puis imprimez-le.",
   "refused.document-for-program": "Ce fichier s'imprime depuis son logiciel. Ouvrez-le, puis imprimez-le.",
+  "refused.document-for-program.drawing":
+    "C'est un dessin SVG. Ouvrez-le dans votre navigateur, puis imprimez-le.",
   "refused.document-format-not-supported":
     "Cette imprimante ne lit pas ce type de document. Envoyez-le en PDF.",
   "refused.document-format-not-supported.other":
     "Cette imprimante ne lit pas ce type de document. {other} peut l'imprimer.",
+  "refused.document-format-not-supported.apple":
+    "C'est un fichier Pages, Numbers ou Keynote. Exportez-le en PDF, puis renvoyez-le.",
+  "refused.document-format-not-supported.archive":
+    "C'est une archive, comme un ZIP. Décompressez-la, puis envoyez chaque document.",
+  "refused.document-format-not-supported.ebook":
+    "C'est un livre numérique. Imprimez-le depuis votre application de lecture, ou envoyez un PDF.",
+  "refused.document-format-not-supported.picture":
+    "Ce type d'image ne s'imprime pas ici. Enregistrez-la en JPEG, puis renvoyez-la.",
+  "refused.document-format-not-supported.recording":
+    "La vidéo et le son ne s'impriment pas. Pour une image, envoyez une capture d'écran.",
   "refused.document-locked":
     "Ce document protégé ne s'ouvre pas ici. Enregistrez-le en PDF, puis renvoyez-le.",
   "refused.document-password-error":

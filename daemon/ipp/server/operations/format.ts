@@ -1,10 +1,11 @@
 // Determines a document's format, from what the client declared or from its first bytes.
-import type { DocumentFormat } from "../../../domain/jobs/document.ts";
+import { type DocumentFormat, xpsFormat } from "../../../domain/jobs/document.ts";
 import { formatAsOriginal } from "../../../domain/jobs/driver-passthrough.ts";
-import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { textOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type RecognizedDocument, recognizeDocument } from "../../../printing/documents/format-detection.ts";
+import { refuseMediaType } from "../../../printing/documents/unprintable-kinds.ts";
 import { type Compression, isCompression, unpack } from "../compression.ts";
 import type { QueueOffer } from "../queue-capabilities.ts";
 import type { Call, IppContext } from "../request-validation.ts";
@@ -38,24 +39,19 @@ export function readDeclaredFormat(call: Call, offer: QueueOffer): DeclaredForma
   // Print servers label driver output inconsistently, so detect the format from the content.
   if (offer.queue.raw || (offer.queue.driver && /postscript|pcl|cups-/.test(requestedFormat)))
     return { compression, format: undefined };
-  const format = offer.formats.find((each) => each.toLowerCase() === requestedFormat);
-  if (format === undefined) return refuse(refusalByFormat[requestedFormat] ?? unknownFormat.refused);
+  const format = offer.formats.find(
+    (each) => each.toLowerCase() === (formatAliases.get(requestedFormat) ?? requestedFormat),
+  );
+  if (format === undefined) return refuseMediaType(requestedFormat);
   return { compression, format: format === "application/octet-stream" ? undefined : toStoredFormat(format) };
 }
 
-/**
- * Document formats that people try to print, but that render correctly only in the application that created
- * them. Each maps to the refusal code that explains this.
- */
-const refusalByFormat: Readonly<Record<string, RefusalCode>> = {
-  "application/xhtml+xml": "document-for-browser",
-  "multipart/related": "document-for-browser",
-  "text/html": "document-for-browser",
-  "message/rfc822": "document-for-mail",
-  "image/svg+xml": "document-for-program",
-  "text/calendar": "document-for-program",
-  "text/vcard": "document-for-program",
-};
+/** Other names of formats. They are accepted but not announced, so that no client prefers OpenXPS to PDF. */
+const formatAliases: ReadonlyMap<string, DocumentFormat> = new Map<string, DocumentFormat>([
+  ["application/oxps", xpsFormat],
+  ["image/x-bitmap", "image/bmp"],
+  ["image/x-ms-bmp", "image/bmp"],
+]);
 
 /**
  * PCLm is stored as PDF: it is a PDF subset, marked by a comment, for printers that read no other PDF (PWG

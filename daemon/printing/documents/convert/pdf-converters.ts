@@ -3,7 +3,7 @@
 import { constants, existsSync, realpathSync } from "node:fs";
 import { access } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
+import { type DocumentFormat, officeFormats, xpsFormat } from "../../../domain/jobs/document.ts";
 import { findProgram, hasScratch, type Sandbox } from "../../../runtime/sandbox.ts";
 
 /** Font of Debian's fonts-dejavu-core. */
@@ -55,6 +55,10 @@ const requirementsByFormat: Readonly<Partial<Record<DocumentFormat, Requirements
   "application/postscript": { program: "gs" },
   "image/tiff": { program: "tiff2pdf" },
   "image/heic": { program: "heif-convert" },
+  "image/bmp": { program: "gm" },
+  "image/gif": { program: "gm" },
+  "image/webp": { program: "gm" },
+  [xpsFormat]: { program: "xpstopdf" },
   // Formats below are converted only for printers that do not take them.
   "image/jpeg": {},
   "image/pwg-raster": {},

@@ -10,7 +10,7 @@ export interface Pixels {
 }
 
 /** A4 at 600 dpi is 35 million pixels, which as 16-bit RGBA takes 280 MB while decoding. */
-const maxPagePixels = 40_000_000;
+export const maxPagePixels = 40_000_000;
 
 /** The Adam7 interlace passes, each as start x, start y, step x and step y (§8.2). */
 const passes = [

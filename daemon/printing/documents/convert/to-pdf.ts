@@ -1,24 +1,23 @@
 // Converts a document to PDF. This happens twice: when the document is inspected, and again for printing. The
 // code runs in a sandboxed inspector process, which has no network and little memory. Each converter program
 // that it starts gets tighter limits, and can write only to the inspector's in-memory folder.
-import { type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
+import { type DocumentFormat, officeFormats, xpsFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
+import { convertPngToPdf, createBitmapConverter } from "./bitmap-pdf.ts";
 import type { Converter, PdfLimits } from "./converter-interface.ts";
 import { convertHeicToPdf } from "./heic-pdf.ts";
 import { convertJpegToPdf } from "./jpeg-pdf.ts";
 import { convertOfficeToPdf } from "./office-pdf.ts";
 import type { PdfConverters } from "./pdf-converters.ts";
-import { writePicturePdf } from "./picture-pdf.ts";
 import { convertPostScript } from "./postscript-pdf.ts";
 import { convertRasterToPdf } from "./raster-pdf.ts";
-import { readPng } from "./read-png.ts";
 import { convertTextToPdf } from "./text-pdf.ts";
 import { convertTiffToPdf } from "./tiff-pdf.ts";
-import { compressStream } from "./write-pdf.ts";
+import { convertXpsToPdf } from "./xps-pdf.ts";
 
 const readAll = (document: HeldDocument): Uint8Array => document.slice(0, document.length);
 
@@ -35,12 +34,11 @@ const converters: Readonly<Partial<Record<DocumentFormat, Converter>>> = {
     convertRasterToPdf(document, (drawing) => createPwgDecoder(inspectDefaults, drawing)),
   "image/urf": (document) =>
     convertRasterToPdf(document, (drawing) => createUrfDecoder(inspectDefaults, drawing)),
-  "image/png": (document) => {
-    const pixels = readPng(readAll(document));
-    return isRefusal(pixels)
-      ? pixels
-      : writePicturePdf({ ...pixels, stream: compressStream(pixels.rgb, "/ColorSpace/DeviceRGB") });
-  },
+  "image/png": convertPngToPdf,
+  "image/bmp": createBitmapConverter("bmp"),
+  "image/gif": createBitmapConverter("gif"),
+  "image/webp": createBitmapConverter("webp"),
+  [xpsFormat]: convertXpsToPdf,
   "text/plain": (document, font, sandbox, { maxPages }) =>
     convertTextToPdf(readAll(document), font, sandbox, maxPages),
 };

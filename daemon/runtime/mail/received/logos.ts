@@ -1,10 +1,6 @@
 // Tells the logos and signature pictures of a mail from the pictures that its sender wants printed.
 import type { MailPart } from "./mime-parts.ts";
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import { readPictureSize } from "../../picture-size.ts";
 
 /** The content identifiers of the pictures that a mail's HTML shows, each with its width there if it has one. */
 export type ShownPictures = ReadonlyMap<string, number | undefined>;
@@ -61,7 +57,7 @@ export const isNamedLogo = (part: MailPart): boolean =>
   isPicture(part) && logoName.test(part.name) && isSmall(part.content);
 
 function isSmall(picture: Buffer): boolean {
-  const size = readSize(picture);
+  const size = readPictureSize(picture);
   if (!size) return picture.length < minBytes;
   const { width, height } = size;
   return (
@@ -69,39 +65,4 @@ function isSmall(picture: Buffer): boolean {
     width * height < minPixels ||
     (width >= bannerRatio * height && height < tallestBanner)
   );
-}
-
-function readSize(bytes: Buffer): Size | undefined {
-  if (bytes.length < 26) return undefined;
-  const start = bytes.toString("latin1", 0, 4);
-  if (start === "\x89PNG") return { width: bytes.readUInt32BE(16), height: bytes.readUInt32BE(20) };
-  if (start === "GIF8") return { width: bytes.readUInt16LE(6), height: bytes.readUInt16LE(8) };
-  if (start === "II*\0" || start === "MM\0*") return readTiffSize(bytes);
-  return start.startsWith("\xff\xd8\xff") ? readJpegSize(bytes) : undefined;
-}
-
-const maxJpegSegments = 200;
-
-function readJpegSize(bytes: Buffer): Size | undefined {
-  for (let at = 2, n = 0; at + 9 < bytes.length && n < maxJpegSegments; n++) {
-    const marker = bytes[at + 1] ?? 0;
-    if (marker >= 0xc0 && marker <= 0xc3)
-      return { height: bytes.readUInt16BE(at + 5), width: bytes.readUInt16BE(at + 7) };
-    at += 2 + bytes.readUInt16BE(at + 2);
-  }
-  return undefined;
-}
-
-const tiff = { width: 256, height: 257, shortType: 3, entryBytes: 12 } as const;
-
-function readTiffSize(bytes: Buffer): Size | undefined {
-  const read = (at: number, length: number): number =>
-    at + length > bytes.length ? 0 : bytes[bytes[0] === 0x49 ? "readUIntLE" : "readUIntBE"](at, length);
-  // Entries are sorted by their tag, and only two tags come before the width and the height.
-  const entries = [0, 1, 2, 3].map((n) => read(4, 4) + 2 + n * tiff.entryBytes);
-  const [width, height] = [tiff.width, tiff.height].map((tag) => {
-    const at = entries.find((entry) => read(entry, 2) === tag);
-    return at && read(at + 8, read(at + 2, 2) === tiff.shortType ? 2 : 4);
-  });
-  return width && height ? { width, height } : undefined;
 }

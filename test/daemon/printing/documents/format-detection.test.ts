@@ -5,6 +5,9 @@ import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { recognizeDocument, sniffFormat } from "../../../../daemon/printing/documents/format-detection.ts";
+import { refuseMediaType } from "../../../../daemon/printing/documents/unprintable-kinds.ts";
+import { refusalSentence } from "../../../../daemon/words/refusal-sentence.ts";
+import { zipSync } from "fflate";
 import { fixture, fixtureNames } from "../../../fixtures/make.ts";
 import { type Entries, letterEntries, noise, openLetterEntries } from "../../../fixtures/office-bytes.ts";
 import { zipFile } from "../../../fixtures/zip-bytes.ts";
@@ -72,7 +75,7 @@ test("spreadsheets and slides that embed each other are told apart, and other ar
 });
 
 test("executables and archives are not detected as plain text", () => {
-  for (const start of ["\x7fELF\x02\x01\x01\0", "PK\x03\x04\x14\0", "GIF89a\x01\0"]) {
+  for (const start of ["\x7fELF\x02\x01\x01\0", "PK\x03\x04\x14\0", "8BPS\0\x01"]) {
     assert.equal(sniffFormat(Buffer.from(start, "latin1")), undefined, start);
   }
 });
@@ -93,7 +96,6 @@ test("HTML and mail files are refused with advice on how to print them", async (
     [mail]: "mail",
     [`From ann@school.example Mon Dec 21 08:00:00 2026\r\n${mail}`]: "mail",
     "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n": "program",
-    '<?xml version="1.0"?>\n<svg xmlns="http://www.w3.org/2000/svg"/>': "program",
   };
   for (const [text, reader] of Object.entries(shownElsewhere)) {
     for (const bytes of [Buffer.from(text), Buffer.from(`\ufeff${text}`, "utf16le")]) {
@@ -143,4 +145,39 @@ test("flat XML office documents are not detected as plain text", () => {
 test("an empty document is reported as empty, with no other error about its format", async () => {
   const { isEmpty, format } = await recognizeDocument(inPieces(Buffer.alloc(0), 1));
   assert.deepEqual([isEmpty, isRefusal(format)], [true, false]);
+});
+
+const latin1 = (text: string): Buffer => Buffer.from(text, "latin1");
+const archiveOf = (name: string, content = ""): Uint8Array =>
+  zipSync({ [name]: latin1(content) }, { level: 0 });
+
+test("GIF, BMP, WebP and XPS are detected, but not a text that begins like one of them", () => {
+  assert.equal(sniffFormat(latin1("GIF89a\x01\0")), "image/gif");
+  assert.equal(sniffFormat(latin1(`BM${"\0".repeat(12)}\x28\0\0\0`)), "image/bmp");
+  assert.equal(sniffFormat(latin1("RIFF\n\0\0\0WEBPVP8L")), "image/webp");
+  assert.equal(
+    sniffFormat(archiveOf("Documents/1/Pages/1.fpage/[0].piece")),
+    "application/vnd.ms-xpsdocument",
+  );
+  for (const text of ["BMW service, 14 May: oil", "GIF89a is a format"])
+    assert.equal(sniffFormat(latin1(text)), "text/plain");
+});
+
+test("a file that does not print gets the remedy for its kind, by its content or its declared type", async () => {
+  const svg = '<?xml version="1.0"?>\n<svg xmlns="http://www.w3.org/2000/svg"/>';
+  const files: readonly (readonly [Uint8Array, string, RegExp])[] = [
+    [archiveOf("Index/Document.iwa"), "application/vnd.apple.pages", /Pages.*Export/],
+    [archiveOf("letter.pdf", "%PDF-1.7"), "application/zip", /Unpack/],
+    [archiveOf("mimetype", "application/epub+zip"), "application/epub+zip", /e-book/],
+    [archiveOf("[Content_Types].xml"), "application/vnd.visio", /Send it as a PDF/],
+    [latin1("\0\0\0\x18ftypmp42"), "video/mp4", /screenshot/],
+    [latin1("\0\0\0\x18ftypavif"), "image/avif", /JPEG/],
+    [latin1(svg), "image/svg+xml", /SVG.*browser/],
+    [Buffer.from(`\ufeff${svg}`, "utf16le"), "image/svg+xml", /SVG.*browser/],
+  ];
+  for (const [bytes, type, remedy] of files) {
+    const { format } = await recognizeDocument(inPieces(bytes, 10));
+    assert.deepEqual(format, refuseMediaType(type), type);
+    assert.match(refusalSentence("en", refuseMediaType(type), "EUR"), remedy);
+  }
 });

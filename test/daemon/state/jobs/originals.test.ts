@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
 import { recordOverrun } from "../../../../daemon/state/decide/jobs/driver-passthrough.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
 import { answerQuery } from "../../../../daemon/state/queries.ts";
 import { View } from "../../../../daemon/state/transaction-view.ts";
 import { partial } from "../../../fakes/partial.ts";
@@ -311,4 +312,12 @@ test("a queue cannot be both raw and tied to a vendor driver, and that driver's 
     refused: "bad-input",
     with: { field: "driver", detail: "not-in-queue", name: hall },
   });
+});
+
+test("a form's placeholder page passes no raw queue, and older boxes get a problem that they know", () => {
+  const world = createWithQueue({ raw: true });
+  const release = () => reserve(world, send(world, "document-dynamic-form", "application/pdf"));
+  assert.equal(release(), "document-dynamic-form");
+  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 3 }]]));
+  assert.equal(release(), "document-for-program");
 });

@@ -101,6 +101,11 @@ const documents: Readonly<Record<Exclude<DocumentFormat, OfficeFormat>, Readonly
   "application/vnd.hp-PCL": {},
   "application/vnd.hp-PCLXL": {},
   "application/octet-stream": {},
+  // The sweep of pictures and XPS has the samples of these four.
+  "application/vnd.ms-xpsdocument": {},
+  "image/bmp": {},
+  "image/gif": {},
+  "image/webp": {},
   "application/postscript": {
     PostScript: {
       skip: needs("gs"),
