@@ -67,6 +67,9 @@ export const freePaperFrom = 3;
  */
 export const originalsFrom = 3;
 
+/** A queue keeps the commands of its driver. Older boxes would not enforce grey by them. */
+export const driverCommandsFrom = 4;
+
 /** Imported vouchers have their own expiry dates. Older boxes would redeem them until their batch expires. */
 export const voucherEndsFrom = 3;
 

@@ -9,11 +9,20 @@ import { toolPath } from "./tools.ts";
  * Script that unpacks the archive once. The program's own `cat` unpacks it again for each file, which takes
  * seconds.
  */
-const unpack = `
-import base64, lzma, runpy, sys
+const openArchive = `
+import base64, lzma, re, runpy, sys
 index = runpy.run_path(sys.argv[1])["load"]()
 archive = lzma.LZMAFile(__import__("io").BytesIO(base64.b64decode(index.pop("ARCHIVE"))))
-if len(sys.argv) == 2: print("\\n".join(index))
+`;
+
+const list = `${openArchive}
+for name in sorted(index, key=lambda name: index[name][0]):
+    archive.seek(index[name][0])
+    text = archive.read(index[name][1])
+    if all(re.search(pattern.encode(), text) for pattern in sys.argv[2:]): print(name)
+`;
+
+const unpack = `${openArchive}
 for number, name in sorted(enumerate(sys.argv[3:]), key=lambda wanted: index[wanted[1]][0]):
     archive.seek(index[name][0])
     open(f"{sys.argv[2]}/{number}.ppd", "wb").write(archive.read(index[name][1]))
@@ -21,14 +30,17 @@ for number, name in sorted(enumerate(sys.argv[3:]), key=lambda wanted: index[wan
 
 const prefix = "0/ppd/openprinting/";
 
-const run = (...args: readonly string[]) =>
-  promisify(execFile)("python3", ["-c", unpack, toolPath("openprinting-ppds") ?? "", ...args], {
+const run = (script: string, ...args: readonly string[]) =>
+  promisify(execFile)("python3", ["-c", script, toolPath("openprinting-ppds") ?? "", ...args], {
     maxBuffer: 16 * 1024 * 1024,
   });
 
-/** Lists the names of all drivers, which start with the make, such as `Ricoh/PS/Ricoh-MP_C3004_PS.ppd`. */
-export async function listMakerDrivers(): Promise<readonly string[]> {
-  const lines = (await run()).stdout.trim().split("\n");
+/**
+ * Lists the drivers whose text matches all patterns. Their names start with the make, such as
+ * `Ricoh/PS/Ricoh-MP_C3004_PS.ppd`.
+ */
+export async function listMakerDrivers(...patterns: readonly RegExp[]): Promise<readonly string[]> {
+  const lines = (await run(list, ...patterns.map(({ source }) => source))).stdout.trim().split("\n");
   return lines.map((line) => line.slice(prefix.length)).toSorted();
 }
 
@@ -37,6 +49,6 @@ export async function unpackMakerDrivers(
   names: readonly string[],
   directory: string,
 ): Promise<readonly string[]> {
-  await run(directory, ...names.map((name) => prefix + name));
+  await run(unpack, directory, ...names.map((name) => prefix + name));
   return names.map((_, number) => join(directory, `${number}.ppd`));
 }

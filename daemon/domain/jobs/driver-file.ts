@@ -39,6 +39,10 @@ export interface DriverSettings {
   readonly removed?: readonly RemovedCommand[];
   /** The file asks for grey, whatever colours its pages have. */
   readonly gray?: true;
+  /** The file asks for grey by the command that its queue learned from the driver. */
+  readonly hasGrayCommand?: true;
+  /** The file asks for grey, but also holds that driver's command for colour, which a printer might run. */
+  readonly hasColorCommand?: true;
   readonly finishes?: readonly Finish[];
   /** IPP's `media-type`, where the driver's name for the paper is a known one. */
   readonly paperType?: string;

@@ -216,7 +216,9 @@ export function planOriginal(
   if (colors === "black" || !wantsGray)
     return { ticket: buildPricingTicket(colors === "black"), original: { times } };
   // The printer may ignore the file's own grey command, so charge for grey only if the box can enforce it.
-  if (colors === "color-or-gray" || colorModes.includes("monochrome"))
+  const { hasGrayCommand, hasColorCommand } = facts.driver ?? {};
+  const takesGray = hasGrayCommand || colors === "color-or-gray" || colorModes.includes("monochrome");
+  if (takesGray && !hasColorCommand)
     return { ticket: buildPricingTicket(true), original: { times, gray: true } };
   return canConvert ? undefined : { ticket: buildPricingTicket(false), original: { times } };
 }

@@ -88,10 +88,11 @@ const printersChoice = /^(?:default|printerdefault|printers|unknown)?$/;
 function parseSides(options: CupsOptions, fallback: Sides): Sides | undefined {
   const names = [...duplexOptions, "sides", ...duplexOptions.map((name) => `default${name}`)];
   const value = names.map((name) => options.get(name) ?? "").find((each) => !printersChoice.test(each));
-  return value === undefined
-    ? fallback
-    : (Object.keys(sidesValues) as Sides[]).find((sides) => sidesValues[sides].includes(value));
+  return value === undefined ? fallback : sidesOfValue(value);
 }
+
+export const sidesOfValue = (value: string): Sides | undefined =>
+  (Object.keys(sidesValues) as Sides[]).find((sides) => sidesValues[sides].includes(value));
 
 /**
  * Parses a CUPS option string. Spaces in values are backslash-escaped; a bare name means true, and a "no"
@@ -120,13 +121,13 @@ export const colorOptions = [
   "(xrx|xr|cn)?color|arcmode|okcontrol|brprintquality|eprendering|blw|ink|output-?mode",
 ].join("|");
 
-const colorOption = new RegExp(`^(?:${colorOptions})$`);
+export const colorOption = new RegExp(`^(?:${colorOptions})$`);
 const grayValue = /gr[ae]y|mono|^(?:cm)?bw$|^black(?:(?:and|&)?white)?$|bi-level$/;
 const colorValue = /rgb|cmy|^(?:cm|full)?colou?r$/;
-const switchedOn = /^(?:truem?|on|yes|1)$/;
+export const switchedOn = /^(?:truem?|on|yes|1)$/;
 const switchedOff = /^(?:falsem?|off|no|0)$/;
 
-function choosesGray([name, value]: readonly [string, string]): boolean {
+export function choosesGray([name, value]: readonly [string, string]): boolean {
   if (/(?:asgray|gr[ae]yscale|^blw)$/.test(name)) return switchedOn.test(value);
   if (name === "eprendering") return value === "none";
   // Lexmark's ColorMode and Konica Minolta's KMSelectColor turn colour on or off, whereas Brother's

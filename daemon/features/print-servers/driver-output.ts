@@ -9,6 +9,7 @@ import { type DocumentFormat, xpsFormat } from "../../domain/jobs/document.ts";
 import type { QueueDriver } from "../../domain/printers/queue-driver.ts";
 import { sniffFormat } from "../../printing/documents/format-detection.ts";
 import { buildCalibrationPdf } from "../../printing/printers/calibration.ts";
+import { learnCommands } from "./ppd-commands.ts";
 
 /**
  * "none" means a raw queue, which passes documents unchanged. "unknown" means a proprietary printer language.
@@ -22,7 +23,7 @@ export interface DriverTrial {
    * recognisable output.
    */
   readonly file?: Uint8Array;
-  readonly driver?: Pick<QueueDriver, "name" | "colors">;
+  readonly driver?: Pick<QueueDriver, "name" | "colors" | "commands">;
 }
 
 /** The number of pages in the test document. */
@@ -85,14 +86,14 @@ export async function createDriverTrials(cups: string): Promise<DriverTrials> {
 }
 
 /**
- * Reads a PPD's name and colour support, including whether it accepts one of the two greyscale commands that
- * a box can send.
+ * Reads a PPD's name, commands and colour support, including whether it accepts one of the two standard
+ * greyscale commands.
  */
-function describeDriver(ppd: string): Pick<QueueDriver, "name" | "colors"> {
+function describeDriver(ppd: string): Pick<QueueDriver, "name" | "colors" | "commands"> {
   const [, name = ""] = /^\*NickName:\s*"([^"]*)"/m.exec(ppd) ?? [];
   const hasGray = /ProcessColorModel\s*[/(]DeviceGray|RENDERMODE\s*=\s*GRAYSCALE/.test(ppd);
   const colors = !/^\*ColorDevice:\s*True/m.test(ppd) ? "black" : hasGray ? "color-or-gray" : "color";
-  return { name: name.trim().slice(0, 200) || "PPD", colors };
+  return { name: name.trim().slice(0, 200) || "PPD", colors, commands: learnCommands(ppd) };
 }
 
 /** The uid and gid of the `lp` user, under which CUPS runs filters by default. */

@@ -1,5 +1,6 @@
 // Processes a job after its client has been answered: records it in the replicated state, has its document
 // inspected, and releases it if the queue prints without a card. Every step can be repeated after a restart.
+import type { DriverCommand } from "../../domain/printers/queue-driver.ts";
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import { type DocumentFacts, packFacts } from "../../domain/jobs/document.ts";
@@ -33,6 +34,7 @@ export interface ArrivalsDeps extends AutoPrintDeps {
     bytes: number,
     signal?: AbortSignal,
     onFirstPage?: (png: Uint8Array) => void,
+    commands?: readonly DriverCommand[],
   ) => Promise<DocumentFacts | Refusal>;
   readonly releases: Pick<Releases, "release">;
   /** Chooses a printer for queues that have several. If omitted, such a queue prints at its first printer. */
@@ -258,7 +260,7 @@ export class Arrivals {
   async #inspectAndRecord(arrived: Job, document: JobDocument): Promise<Job | Refusal> {
     const job = arrived.id;
     const header = new HeaderAccountReader();
-    const found = await this.#inspectionQueue.run(() => this.#inspect(job, document, header));
+    const found = await this.#inspectionQueue.run(() => this.#inspect(arrived, document, header));
     const account = this.#chooseAccount(header.read());
     // A client can send several documents in one job, and they must print in order. A document can be
     // released with a card as soon as its inspection result gives it a price. So wait until the results of
@@ -286,11 +288,12 @@ export class Arrivals {
   }
 
   async #inspect(
-    job: JobId,
+    { id: job, queue }: Job,
     document: JobDocument,
     header: HeaderAccountReader,
   ): Promise<DocumentFacts | Refusal> {
-    const { inspect, spool } = this.#deps;
+    const { accounting, inspect, spool } = this.#deps;
+    const driver = accounting.query({ name: "queue", queue })?.driver;
     await this.#batches.yieldToBurst();
     let picture: Uint8Array | undefined;
     for (;;) {
@@ -301,6 +304,7 @@ export class Arrivals {
           document.bytes,
           undefined,
           (png) => (picture = png),
+          driver ? driver.commands : undefined,
         );
         if (picture && !isRefusal(found)) await spool.keepPicture(job, picture);
         return found;

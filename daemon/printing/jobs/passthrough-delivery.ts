@@ -68,10 +68,11 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
     const accountingCode = facts.driver?.options?.includes("user-code")
       ? undefined
       : findAccountingCode(deps, reservation.printer, reservation.id);
-    const document = streamOriginal(
-      order.document(),
-      buildOriginalOptions(reservation, original, makeModel, accountingCode),
-    );
+    const driver = accounting.query({ name: "queue", queue: job.queue })?.driver;
+    const document = streamOriginal(order.document(), {
+      ...buildOriginalOptions(reservation, original, makeModel, accountingCode),
+      ...(driver ? defined({ commands: driver.commands }) : {}),
+    });
     return withDocument({ ...asOriginal, ...defined({ accountingCode }) }, document, (ready) =>
       stopAtOverrun(reservation, controls, (guarded) => send(ready, job, reservation, guarded)),
     );

@@ -1,11 +1,13 @@
 // Redirects CUPS queues through a box, using a seeded sample of every vendor's printer drivers. Each queue
-// must print the same as before and be counted correctly, or be skipped with a reason. QUOIN_TEST_SEED picks
-// another sample, QUOIN_TEST_DRIVERS sets its size, and QUOIN_TEST_DRIVER_NAMES filters file names by regular
-// expression.
+// must print the same as before and be counted correctly, or be skipped with a reason. A colour driver's
+// own choice of grey must be charged as black.
+//
+// QUOIN_TEST_SEED picks another sample, QUOIN_TEST_DRIVERS sets its size, and QUOIN_TEST_DRIVER_NAMES filters
+// file names by regular expression.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
-import { test } from "node:test";
+import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
 import { type CupsServer, readSavedQueues, startPrintServer } from "../../fakes/cups-server.ts";
@@ -21,6 +23,7 @@ const run = promisify(execFile);
 const skip = needsCupsd() || needs("openprinting-ppds", "python3", "gs");
 const seed = Number(process.env["QUOIN_TEST_SEED"] ?? 1);
 const count = Number(process.env["QUOIN_TEST_DRIVERS"] ?? 200);
+const colorCount = Number(process.env["QUOIN_TEST_DRIVERS"] ?? 300);
 const only = new RegExp(process.env["QUOIN_TEST_DRIVER_NAMES"] ?? "");
 const jobMs = 180_000;
 
@@ -28,13 +31,14 @@ const jobMs = 180_000;
  * Picks printer drivers from each vendor in turn, so that a vendor with eight drivers is covered as well as a
  * vendor with a thousand.
  */
-function draw(names: readonly string[]): readonly string[] {
+function draw(all: readonly string[], size: number): readonly string[] {
+  const names = all.filter((name) => only.test(name));
   const chance = new Chance(seed);
   const makes = [...Map.groupBy(names, (name) => name.split("/")[0]).values()];
   const drawn: string[] = [];
-  while (drawn.length < Math.min(count, names.length))
+  while (drawn.length < Math.min(size, names.length))
     for (const make of makes) if (make.length > 0) drawn.push(...make.splice(chance.below(make.length), 1));
-  return drawn.slice(0, count);
+  return drawn.slice(0, size);
 }
 
 const wantedChoices: readonly (readonly [option: RegExp, choice: RegExp])[] = [
@@ -96,6 +100,13 @@ async function print(
   return until(`the job of ${name}`, arrived, jobMs).catch(() => "");
 }
 
+const chargeOf = (box: TestBox, { name, driver }: Queue) =>
+  until(
+    `the charge for ${driver}`,
+    async () => (await fetchEndedJobs(box)).find(({ queue }) => queue === name),
+    jobMs,
+  );
+
 /** Returns what is wrong with the print through the box, or undefined. */
 async function faultOf(
   box: TestBox,
@@ -109,11 +120,7 @@ async function faultOf(
   if (after === "") return `nothing came out: ${(await stuck())?.problem}`;
   const missing = firstMissing(settingsOf(before), settingsOf(after));
   if (missing !== undefined) return `lost ${missing.slice(0, 80)}`;
-  const row = await until(
-    "the charge",
-    async () => (await fetchEndedJobs(box)).find((each) => each.queue === queue.name),
-    jobMs,
-  );
+  const row = await chargeOf(box, queue);
   // The acceptable page counts for the job. In PCL, the blank backs of sheets are counted too. The count can
   // also double, because some Samsung drivers put both copies into the file and also ask the printer for two
   // copies; they do so with or without a box.
@@ -125,10 +132,12 @@ async function faultOf(
     : `${row.ended} with ${row.impressions} sides for 6`;
 }
 
-test(`${count} vendor drivers (seed ${seed}) print the same through the box, or are skipped`, {
-  skip,
-  timeout: 3 * 60 * 60_000,
-}, async (t) => {
+/** Starts a box, and a print server with a queue for each driver. */
+async function startSite(
+  t: TestContext,
+  drivers: readonly string[],
+  chooseOptions: (ppd: string) => readonly string[],
+) {
   const sinks = await Promise.all([startSocketSink(t), startSocketSink(t)]);
   const { box } = await startHallInOwnProcess(t, {
     box: { config: `${hallConfig}printers:\n  ports: [${sinks.map(({ port }) => port)}]\n` },
@@ -136,7 +145,6 @@ test(`${count} vendor drivers (seed ${seed}) print the same through the box, or 
   const server = await startPrintServer([]);
   t.after(() => server.close());
   await writeFile(server.at("essay.pdf"), buildCalibrationPdf("Essay"));
-  const drivers = draw((await listMakerDrivers()).filter((name) => only.test(name)));
   const queues: Queue[] = [];
   for (const [i, path] of (await unpackMakerDrivers(drivers, server.at("tmp"))).entries()) {
     const sink = sinks[i % sinks.length] as SocketSink;
@@ -145,7 +153,7 @@ test(`${count} vendor drivers (seed ${seed}) print the same through the box, or 
     queues.push({
       name: `q${i}`,
       driver: drivers[i] ?? "",
-      options: optionsOf(await readFile(path, "latin1")),
+      options: chooseOptions(await readFile(path, "latin1")),
       sink,
     });
   }
@@ -155,15 +163,30 @@ test(`${count} vendor drivers (seed ${seed}) print the same through the box, or 
         for (const queue of queues) if (queue.sink === sink) await act(queue);
       }),
     );
-  const before = new Map<Queue, string>();
-  await atEachSink(async (queue) => before.set(queue, await print(server, queue)));
-  await readSavedQueues(server);
+  return { box, server, queues, atEachSink };
+}
 
+async function redirectAll(box: TestBox, server: CupsServer) {
+  await readSavedQueues(server);
   const places = ["--cups", server.at("etc"), "--socket", server.at("socket")];
   const answer = await box.quoin("print-server", "redirect", "--all", ...places);
-  const outcomes = new Map(
+  return new Map(
     (answer["queues"] as { name: string; why?: string; refused?: string }[]).map((each) => [each.name, each]),
   );
+}
+
+test(`${count} vendor drivers (seed ${seed}) print the same through the box, or are skipped`, {
+  skip,
+  timeout: 3 * 60 * 60_000,
+}, async (t) => {
+  const { box, server, queues, atEachSink } = await startSite(
+    t,
+    draw(await listMakerDrivers(), count),
+    optionsOf,
+  );
+  const before = new Map<Queue, string>();
+  await atEachSink(async (queue) => before.set(queue, await print(server, queue)));
+  const outcomes = await redirectAll(box, server);
   const faults: string[] = [];
   const leftAlone: Queue[] = [];
   await atEachSink(async (queue) => {
@@ -185,4 +208,52 @@ test(`${count} vendor drivers (seed ${seed}) print the same through the box, or 
   );
   assert.deepEqual(faults, []);
   assert.ok(kept * 10 <= all, `${kept} of ${all} PostScript and PDF drivers were left alone`);
+});
+
+/** Every choice of grey in the package. The list was made by hand, so it does not depend on the box's reading. */
+const grayChoices = [
+  "ColorModel Gray(?:scale)?|ARCMode (?:CMBW|Grayscale)|BLW TrueM|ColorMode FalseM|BRPrintQuality Black",
+  "ColorResType MonoLowAuto|ColorType Mono|EPRendering None|HPColorAsGray (?:True|Yes)|KMSelectColor False",
+  "OKControl Gray|SelectColor Grayscale",
+].join("|");
+const grayChoice = new RegExp(String.raw`\n\*(${grayChoices.replaceAll(" ", "\\s+")})[/:]`);
+
+const chooseGray = (ppd: string): readonly string[] => [
+  "-o",
+  grayChoice.exec(ppd)?.[1]?.replace(/\s+/, "=") ?? "",
+];
+
+/** For some drivers CUPS makes a PDF grey by itself. PostScript keeps its colours, so only the command tells. */
+const redPage = `%!PS-Adobe-3.0
+%%Pages: 1
+%%EndComments
+%%Page: 1 1
+1 0 0 setrgbcolor 72 72 200 200 rectfill showpage
+%%EOF
+`;
+
+test(`${colorCount} colour drivers (seed ${seed}), each in its own grey, are charged as black`, {
+  skip,
+  timeout: 3 * 60 * 60_000,
+}, async (t) => {
+  const drivers = draw(await listMakerDrivers(/\*ColorDevice:\s*True/, grayChoice), colorCount);
+  const { box, server, queues, atEachSink } = await startSite(t, drivers, chooseGray);
+  await writeFile(server.at("red.ps"), redPage);
+  const outcomes = await redirectAll(box, server);
+  const faults: string[] = [];
+  let printed = 0;
+  await atEachSink(async (queue) => {
+    const { name, driver, options } = queue;
+    const { why, refused } = outcomes.get(name) ?? { refused: "no outcome" };
+    if (refused !== undefined) return faults.push(`${driver}: ${refused}`);
+    if (why !== undefined) return console.log(`left alone, ${why}: ${driver}`);
+    await run("lp", ["-h", server.at("socket"), "-U", "amelie", "-d", name, ...options, server.at("red.ps")]);
+    const { impressions, impressionsColor } = await chargeOf(box, queue);
+    if (impressions === 0 || impressionsColor > 0)
+      faults.push(`${driver}: ${impressionsColor} of ${impressions} sides in colour`);
+    printed += 1;
+  });
+  console.log(`printed in grey: ${printed} of ${queues.length}`);
+  assert.deepEqual(faults, []);
+  assert.ok(printed * 10 >= queues.length * 9, `only ${printed} of ${queues.length} drivers were taken over`);
 });

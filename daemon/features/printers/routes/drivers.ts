@@ -2,7 +2,13 @@
 // produced by a driver, and overruns (unconverted jobs that printed more than was reserved for them).
 import { z } from "zod";
 import { driverOptions, removedCommands } from "../../../domain/jobs/driver-file.ts";
-import { driverColors, driverLanguages } from "../../../domain/printers/queue-driver.ts";
+import {
+  commandMeanings,
+  driverColors,
+  driverLanguages,
+  maxDriverCodeLength,
+  maxDriverCommands,
+} from "../../../domain/printers/queue-driver.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done, printerName } from "../../../http/schemas/shapes.ts";
 
@@ -16,6 +22,19 @@ const driverFields = {
       note(
         "colours of its printers; absent: as they report",
         "couleurs de ses imprimantes ; absent : selon ce qu'elles annoncent",
+      ),
+    ),
+  commands: z
+    .array(
+      z.object({ means: z.enum(commandMeanings), code: z.string().trim().min(1).max(maxDriverCodeLength) }),
+    )
+    .max(maxDriverCommands)
+    .readonly()
+    .exactOptional()
+    .meta(
+      note(
+        "the PJL or PostScript that its PPD gives for each choice; &copies; stands for the number of copies",
+        "le PJL ou le PostScript que son PPD donne pour chaque choix ; &copies; remplace le nombre d'exemplaires",
       ),
     ),
 };

@@ -27,7 +27,7 @@ const ghostscriptArguments = (run: readonly string[]): readonly string[] => [
   ..."-sstdout=%stderr -sOutputFile=%stdout%".split(" "),
   `--permit-file-read=${inputPath}`,
   "-c",
-  recordRequests,
+  ...recordRequests,
   ...run,
   // Without this check, pdfwrite turns a document without pages into one blank page.
   "-c",

@@ -1,6 +1,7 @@
 // Reads a file produced by a printer driver, which holds both commands and documents. The documents are
 // passed on to have their pages counted. The print settings in the commands are added to the result of that
 // inspection.
+import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
 import { findBlankBacks } from "../../../domain/jobs/blank-backs.ts";
 import { defined } from "../../../domain/defined.ts";
 import {
@@ -14,6 +15,7 @@ import { type Finish, kindOfFinish } from "../../../domain/jobs/finishings.ts";
 import { mediaSize } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type FileSettings, HeaderReader } from "./header-settings.ts";
+import { LearnedPostScript } from "./learned-postscript.ts";
 import { PostScriptReader, WholeLines } from "./postscript-command-filter.ts";
 import { readCommentSettings, withRecordedRequests } from "./postscript-settings.ts";
 import { type DocumentPiece, type DriverFilePiece, DriverFileSplitter, hasDriverHeader } from "./splitter.ts";
@@ -34,14 +36,19 @@ export const mayFollowDocument = (
 export class DriverFileReader {
   readonly #format: DocumentFormat;
   readonly #splitter = new DriverFileSplitter();
-  readonly #header = new HeaderReader();
+  readonly #header: HeaderReader;
   readonly #postScript = new PostScriptReader();
+  readonly learnedPostScript: LearnedPostScript;
+  /** The meanings of the learned commands in the headers of all documents. */
+  readonly #learnedInHeaders = new Set<DriverCommand["means"]>();
   #settings: FileSettings | undefined;
   #start = "";
   #hasHeader = false;
   #hasUncounted = false;
 
-  constructor(format: DocumentFormat) {
+  constructor(format: DocumentFormat, commands: readonly DriverCommand[] = []) {
+    this.#header = new HeaderReader(commands);
+    this.learnedPostScript = new LearnedPostScript(commands);
     this.#format = format;
   }
 
@@ -83,6 +90,7 @@ export class DriverFileReader {
     const first = this.#settings;
     const next = this.#header.settings();
     this.#settings = next;
+    for (const means of this.#header.learnedMeanings()) this.#learnedInHeaders.add(means);
     if (first === undefined) return;
     this.#hasUncounted ||= !mayFollowDocument(this.#format, format);
     const gray = first.gray && next.gray;
@@ -115,10 +123,14 @@ export class DriverFileReader {
       (orderedCopies === undefined && (comments.copies ?? 1) > 1) ||
       (orderedSides === undefined && sides !== undefined && !this.#postScript.hasDuplexFeature);
     const flag = (isSet: boolean | undefined): true | undefined => isSet || undefined;
+    const gray = inDocument.gray ?? header.gray;
+    const learned = [...this.#learnedInHeaders, ...this.learnedPostScript.found];
     const driver: DriverSettings = {
       ...mergeOptions([header, text, { removed: this.#header.settings().removed ?? [] }]),
       ...defined({
-        gray: flag(inDocument.gray ?? header.gray),
+        gray: flag(gray),
+        hasGrayCommand: flag(gray && learned.includes("gray")),
+        hasColorCommand: flag(gray && learned.includes("color")),
         hasHeader: flag(this.#hasHeader),
         needsServer: flag(needsServer),
         copiesInDocument: flag(inDocument.copies !== undefined && this.#format === "application/vnd.hp-PCL"),
@@ -181,21 +193,19 @@ export async function* streamForCounting(
   reader: DriverFileReader,
 ): AsyncGenerator<Uint8Array> {
   const lines = new WholeLines();
+  const learned = reader.learnedPostScript;
+  const toBytes = (text: string): Buffer => Buffer.from(withRecordedRequests(text), "latin1");
   let hasBegun = false;
   function* copy(pieces: readonly DocumentPiece[]): Iterable<Uint8Array> {
     for (const { bytes, isFirst } of pieces) {
       if (format !== "application/postscript") yield bytes;
-      else
-        yield Buffer.from(
-          (isFirst && hasBegun ? `${lines.end()}\n` : "") + withRecordedRequests(lines.push(bytes)),
-          "latin1",
-        );
+      else yield toBytes(learned.push((isFirst && hasBegun ? `${lines.end()}\n` : "") + lines.push(bytes)));
       hasBegun = true;
     }
   }
   for await (const chunk of file) yield* copy(reader.push(chunk));
   yield* copy(reader.end());
-  yield Buffer.from(lines.end(), "latin1");
+  yield toBytes(learned.push(lines.end()) + learned.end());
 }
 
 /**

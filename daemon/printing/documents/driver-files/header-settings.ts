@@ -1,7 +1,8 @@
 // Reads the settings in the header of a file produced by a printer driver: copies, duplex, paper and
 // greyscale. It also reads the options that only the printer for which the driver was made can carry out.
+import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type DocumentCommands, maxTicketCopies } from "../../../domain/jobs/document.ts";
+import { type DocumentCommands, maxTicketCopies, type Sides } from "../../../domain/jobs/document.ts";
 import type { DriverOption, RemovedCommand } from "../../../domain/jobs/driver-file.ts";
 import type { Finish } from "../../../domain/jobs/finishings.ts";
 import { fromPjlPaper } from "../../printers/drivers/pjl-paper.ts";
@@ -10,6 +11,9 @@ import {
   copiesRequestedBy,
   type HeaderCommand,
   isHoldCommand,
+  isLearnedName,
+  type LearnedPjl,
+  parseLearnedPjl,
   parseHeaderCommands,
   prescribeVerb,
   removalReasonOf,
@@ -43,8 +47,13 @@ export class HeaderReader {
   readonly #values = new Map<string, string>();
   readonly #removed = new Set<RemovedCommand>();
   readonly #copies = new Map<string, number>();
+  readonly #learned: readonly LearnedPjl[];
   #isLocked = false;
   #isHeld = false;
+
+  constructor(commands: readonly DriverCommand[]) {
+    this.#learned = parseLearnedPjl(commands);
+  }
 
   read(piece: CommandPiece): void {
     for (const command of parseHeaderCommands(piece)) this.#readCommand(command);
@@ -57,12 +66,12 @@ export class HeaderReader {
     // printer's display after every job, and many drivers turn status reports on.
     if (removal !== undefined && !/^(?:RDYMSG|USTATUS)/.test(verb)) this.#removed.add(removal);
     if (removal !== undefined) return;
-    const copies = copiesRequestedBy(command);
+    const copies = copiesRequestedBy(command, this.#learned);
     if (copies !== undefined) this.#copies.set(name, Math.min(maxTicketCopies, Math.max(1, copies)));
     this.#isHeld ||= isHoldCommand(command);
     this.#isLocked ||= verb === "SECUREJOB" || verb === "PAUSEDJOB";
-    if ((verb === "SET" || verb === prescribeVerb) && this.#values.size < maxSettings)
-      this.#values.set(name, value);
+    const hasRoom = this.#values.size < maxSettings || this.#values.has(name);
+    if ((verb === "SET" || verb === prescribeVerb) && hasRoom) this.#values.set(name, value);
   }
 
   /** Returns the settings read so far, which apply to the next document. */
@@ -76,12 +85,10 @@ export class HeaderReader {
       chosen.some(([name]) => names.test(name)) ? [option] : [],
     );
     if (this.#isLocked || (this.#isHeld && hasPin)) options.push("locked-print");
-    const duplex = value("DUPLEX");
-    const twoSided = value("BINDING") === "SHORTEDGE" ? "two-sided-short-edge" : "two-sided-long-edge";
     return {
       ...defined({
         copies: this.#copies.size === 0 ? undefined : Math.max(...this.#copies.values()),
-        sides: duplex === undefined ? undefined : duplex === "ON" ? twoSided : "one-sided",
+        sides: this.#sides(),
         media: fromPjlPaper(value("FITTOPAGESIZE") ?? "") ?? fromPjlPaper(value("PAPER") ?? ""),
         gray: this.#isGray(),
         paperType: paperTypeOf(value("MEDIATYPE") ?? value("PAPERTYPE") ?? ""),
@@ -92,12 +99,36 @@ export class HeaderReader {
     };
   }
 
-  /** Makers use different names for the colour mode. The job is grey only if none of them asks for colour. */
-  #isGray(): boolean | undefined {
-    const modes = ["RENDERMODE", "DATAMODE", "COLORMODE", "PLANESINUSE"].flatMap(
-      (name) => this.#values.get(name) ?? [],
+  /** The meanings of the learned commands that are in force, beginning with the one that sets the most. */
+  learnedMeanings(): readonly DriverCommand["means"][] {
+    return this.#learned
+      .filter(({ settings }) => settings.every(({ name, value }) => this.#values.get(name) === value))
+      .toSorted((a, b) => b.settings.length - a.settings.length)
+      .map(({ means }) => means);
+  }
+
+  #sides(): Sides | undefined {
+    const learned = this.learnedMeanings().find(
+      (means) => means !== "gray" && means !== "color" && means !== "copies",
     );
-    return modes.length === 0
+    const duplex = this.#values.get("DUPLEX");
+    // Some drivers choose the edge by an option of its own.
+    if (duplex === "ON" && this.#values.get("BINDING") === "SHORTEDGE") return "two-sided-short-edge";
+    if (learned !== undefined || duplex === undefined) return learned;
+    return duplex === "ON" ? "two-sided-long-edge" : "one-sided";
+  }
+
+  /**
+   * Makers use different names for the colour mode. The job is grey only if none of them asks for colour. What
+   * the driver's PPD says of a name goes before its usual meaning.
+   */
+  #isGray(): boolean | undefined {
+    const learned = this.learnedMeanings().find((means) => means === "gray" || means === "color");
+    if (learned === "color") return false;
+    const modes = ["RENDERMODE", "DATAMODE", "COLORMODE", "PLANESINUSE"]
+      .filter((name) => learned === undefined || !isLearnedName(this.#learned, "gray", name))
+      .flatMap((name) => this.#values.get(name) ?? []);
+    return modes.length === 0 && learned === undefined
       ? undefined
       : modes.every((mode) => /^(?:GR[AE]Y(?:SCALE)?|MONO(?:CHROME)?|BW|1)$/.test(mode));
   }

@@ -1,9 +1,12 @@
 // Streams a driver's file to its printer byte for byte, except that unsafe commands are removed and the box's
 // own commands are added.
+import { type DriverCommand, isPjlCommand } from "../../../domain/printers/queue-driver.ts";
 import {
   copiesRequestedBy,
   type HeaderCommand,
   isHoldCommand,
+  type LearnedPjl,
+  parseLearnedPjl,
   parseHeaderCommands,
   removalReasonOf,
 } from "./pjl-command-filter.ts";
@@ -24,6 +27,8 @@ export interface OriginalOptions {
    */
   readonly locksByStoring: boolean;
   readonly gray: boolean;
+  /** The commands that the queue learned from the driver's PPD. */
+  readonly commands?: readonly DriverCommand[];
   /** The box's own PJL lines, without `@PJL`, to append to each header. */
   readonly pjl: readonly string[];
   /** The box's own PostScript, to insert at the start of each PostScript document. */
@@ -37,11 +42,21 @@ export interface OriginalOptions {
  */
 const maxMakerLines = 60;
 
-const grayByPjl = "SET RENDERMODE=GRAYSCALE";
-const grayByPostScript = "mark { << /ProcessColorModel /DeviceGray >> setpagedevice } stopped cleartomark\n";
+const standardGrayPjl = "@PJL SET RENDERMODE=GRAYSCALE\r\n";
+const standardGrayPostScript =
+  "mark { << /ProcessColorModel /DeviceGray >> setpagedevice } stopped cleartomark\n";
+
+/** Asks for grey in the standard way, and then in the driver's own. */
+function grayByPostScript({ commands = [] }: OriginalOptions): string {
+  const own = commands.find((command) => command.means === "gray" && !isPjlCommand(command));
+  return (
+    standardGrayPostScript + (own ? `mark {\n${disarmPostScript(own.code)}\n} stopped cleartomark\n` : "")
+  );
+}
 
 class OriginalWriter {
   readonly #options: OriginalOptions;
+  readonly #learned: readonly LearnedPjl[];
   readonly #lines = new WholeLines();
   /**
    * The name of the one header command for the number of copies that is passed to the printer. A second such
@@ -54,6 +69,7 @@ class OriginalWriter {
 
   constructor(options: OriginalOptions) {
     this.#options = options;
+    this.#learned = parseLearnedPjl(options.commands ?? []);
   }
 
   command(piece: CommandPiece): string {
@@ -90,7 +106,7 @@ class OriginalWriter {
     if (verb === "JOB") return text.replace(/(?<!\s)\s+PASSWORD\s*=\s*\d+/gi, "");
     if (isHoldCommand(command))
       return !isLocked ? "" : locksByStoring ? text : text.replace(/\b(?:STORE|PROOF)\b/i, "ON");
-    const copies = copiesRequestedBy(command) ?? 1;
+    const copies = copiesRequestedBy(command, this.#learned) ?? 1;
     if (copies <= 1) return text;
     if (copies === headerCopies) this.#copiesName ??= name;
     return copies === headerCopies && name === this.#copiesName ? text : "";
@@ -98,9 +114,16 @@ class OriginalWriter {
 
   /** The box's lines come last in a header, so that they override the driver's. */
   #endPjl(): string {
-    const lines = this.#isInPjl ? [...this.#options.pjl, ...(this.#options.gray ? [grayByPjl] : [])] : [];
+    if (!this.#isInPjl) return "";
     this.#isInPjl = false;
-    return lines.map((line) => `@PJL ${line}\r\n`).join("");
+    const { pjl, gray } = this.#options;
+    return pjl.map((line) => `@PJL ${line}\r\n`).join("") + (gray ? this.#grayByPjl() : "");
+  }
+
+  #grayByPjl(): string {
+    const own = this.#learned.find(({ means }) => means === "gray")?.settings ?? [];
+    const lines = own.map((setting) => this.#filterCommand({ ...setting, text: `${setting.text}\r\n` }));
+    return [...new Set([standardGrayPjl, ...lines])].join("");
   }
 
   /**
@@ -114,7 +137,7 @@ class OriginalWriter {
     return (
       text.slice(0, firstCode) +
       this.#options.postScript +
-      (this.#options.gray ? grayByPostScript : "") +
+      (this.#options.gray ? grayByPostScript(this.#options) : "") +
       text.slice(firstCode)
     );
   }

@@ -1,6 +1,7 @@
 // Parses the commands in a driver's header, and tells which of them must not reach a printer. Names and
 // values are those of HP's PJL Technical Reference Manual, Kyocera's PRESCRIBE manuals and the makers' PPD
 // files in Debian's openprinting-ppds. Pure.
+import { type DriverCommand, isPjlCommand } from "../../../domain/printers/queue-driver.ts";
 import type { RemovedCommand } from "../../../domain/jobs/driver-file.ts";
 import type { CommandPiece } from "./splitter.ts";
 
@@ -46,14 +47,38 @@ export function parseHeaderCommands({ kind, text }: CommandPiece): readonly Head
   return [{ verb: "", name: "", value: "", text }];
 }
 
+/** A command that was learned from a driver's PPD, as the PJL variables that it sets. */
+export interface LearnedPjl {
+  readonly means: DriverCommand["means"];
+  readonly settings: readonly HeaderCommand[];
+}
+
+export const parseLearnedPjl = (commands: readonly DriverCommand[]): readonly LearnedPjl[] =>
+  commands.filter(isPjlCommand).flatMap(({ means, code }) => {
+    const lines = code.match(/@PJL[\t -~]*/g) ?? [];
+    const settings = lines.map(parsePjl).filter(({ verb }) => verb === "SET");
+    return settings.length > 0 ? [{ means, settings }] : [];
+  });
+
+/** Says whether a learned command with this meaning sets the variable `name`. */
+export const isLearnedName = (
+  learned: readonly LearnedPjl[],
+  means: LearnedPjl["means"],
+  name: string,
+): boolean =>
+  learned.some((each) => each.means === means && each.settings.some((setting) => setting.name === name));
+
 /**
  * Number of copies that a command asks for; undefined for other commands, and for a placeholder that a driver
  * left unfilled.
  */
-export function copiesRequestedBy({ verb, name, value }: HeaderCommand): number | undefined {
+export function copiesRequestedBy(
+  { verb, name, value }: HeaderCommand,
+  learned: readonly LearnedPjl[],
+): number | undefined {
   const isCopies =
     verb === "SET"
-      ? /^(?:QTY|COPIES|NUMCOPIES|JOBCOPIES)$/.test(name)
+      ? /^(?:QTY|COPIES|NUMCOPIES|JOBCOPIES)$/.test(name) || isLearnedName(learned, "copies", name)
       : verb === prescribeVerb && name === "COPY";
   const number = Number.parseInt(value, 10);
   return isCopies && number >= 0 ? number : undefined;

@@ -32,20 +32,71 @@ export function readCommentSettings(text: string): DocumentCommands {
 }
 
 /**
+ * Records the requests for grey and colour. A printer obeys only some kinds of command, so each kind keeps its
+ * own last value, and a page is grey only if none of them says colour. `OwnNoteGray` takes a kind and whether
+ * it asks for grey. `OwnRunGray` runs a PPD's code for grey, in which every command counts as grey.
+ */
+const recordGray = `
+/OwnModes 8 dict def
+/OwnNotePage {
+  OwnWishes /Gray 2 copy known { get not } { pop pop true } ifelse { OwnWishes /PageNotGray true put } if
+} bind def
+/OwnNoteGray {
+  currentpagedevice /PageCount get 0 gt { OwnNotePage } if
+  OwnWishes /InGrayCode known or OwnModes 3 1 roll put
+  OwnWishes /Gray true OwnModes { exch pop and } forall put
+} bind def
+/OwnRunGray {
+  /Learned true OwnNoteGray
+  OwnWishes /InGrayCode true put stopped OwnWishes /InGrayCode undef { stop } if
+} bind def`;
+
+/**
+ * Stands in for the colour commands of all makers in Debian's openprinting-ppds. The keys of the page device
+ * are Adobe's, Brother's, those of small Ricoh printers, and Toshiba's. The procedures are Ricoh's, Sharp's
+ * and OKI's. Older Sharp printers read a value in `statusdict`.
+ */
+const makersColorCommands = `
+/OwnColorKeys <<
+  /ProcessColorModel { /DeviceGray eq OwnNoteGray }
+  /BRProcessColor { 1 eq OwnNoteGray }
+  /HQColorMode { 2 eq OwnNoteGray }
+  /TSBPrivate {
+    (DSSC PRINT RENDERMODE=) anchorsearch { pop dup (GRAYSCALE) eq exch (2KW) eq or OwnNoteGray } { pop pop } ifelse
+  }
+>> def
+/RCsetdevicecolor { (gray) eq /Ricoh exch OwnNoteGray } bind def
+/setcolormode { 2 eq /Sharp exch OwnNoteGray } bind def
+/OwnPrinterSet <<
+  /setcolmode { dup type /booleantype eq { pop pop pop pop } if 5 eq /Oki exch OwnNoteGray } bind
+  [ /setdri_cm /setdri_bk /setcrd /setdrinfo ] { { pop } } forall
+>> def
+/DriverOps OwnPrinterSet /ProcSet defineresource pop
+/OwnNoteStatus {
+  statusdict /HQColorMode known OwnModes /Learned known not and
+  { /Status statusdict /HQColorMode get 1 eq OwnNoteGray } if
+} bind def`;
+
+/**
  * PostScript that Ghostscript runs before a user's file, to record the print settings that the file requests.
  * The settings are kept in global memory, which `restore` does not reset. Commands that would change a
  * printer permanently are made to do nothing, just as when the box prints the file. A requested colour model
  * is not passed to Ghostscript, because changing it can cause a later failure. This code also pretends that a
- * paper tray exists, because OKI's drivers request duplex only if they find one.
+ * paper tray and a duplex unit exist, because OKI's and Lexmark's drivers request duplex only if they find one.
+ * It comes in parts, because Ghostscript takes at most 2 048 characters in one argument.
  */
-export const recordRequests = `
-currentglobal true setglobal globaldict begin
+export const recordRequests: readonly string[] = [
+  "currentglobal true setglobal globaldict begin",
+  recordGray,
+  makersColorCommands,
+  `
 /OwnWishes 16 dict def
+/OwnNoteSides { OwnWishes exch /Tumble exch put OwnWishes exch /Duplex exch put } bind def
 /OwnHooks 2 dict def
 OwnHooks /setpagedevice {
   dup type /dicttype eq { dup {
-    1 index /ProcessColorModel eq {
-      exch pop dup /DeviceGray eq OwnWishes exch /Gray exch put pop
+    OwnColorKeys 2 index known {
+      OwnColorKeys 2 index get exec
     } {
       1 index dup /Duplex eq exch dup /Tumble eq exch /NumCopies eq or or
       1 index type dup /integertype eq exch /booleantype eq or and
@@ -61,15 +112,17 @@ end setglobal
 statusdict /setduplexmode { OwnWishes exch /Duplex exch put } bind put
 statusdict /settumble { OwnWishes exch /Tumble exch put } bind put
 statusdict /papertray 0 put
+statusdict /duplexer true put
 /serverdict << /exitserver { pop end } >> def
 /startjob { pop pop false } def
 /setsystemparams { pop } def
 /setdevparams { pop pop } def
 /showpage {
   /#copies where { /#copies get dup type /integertype eq { OwnWishes exch /Copies exch put } { pop } ifelse } if
-  OwnWishes /Gray 2 copy known { get not } { pop pop true } ifelse { OwnWishes /PageNotGray true put } if
+  OwnNoteStatus OwnNotePage
   systemdict /showpage get exec
-} bind def`;
+} bind def`,
+];
 
 /**
  * PostScript code that runs after the document and outputs the printer settings that the document requested.
@@ -93,6 +146,7 @@ export const buildTolerantRun = (path: string): string => `
 currentglobal true setglobal
 globaldict /OwnFile (${path}) (r) file put
 globaldict /OwnMissingSet 1 dict put
+globaldict /OwnIsInPrinter { dup OwnMissingSet eq 1 index OwnPrinterSet eq or exch statusdict eq or } bind put
 setglobal
 {
   { OwnFile cvx exec } stopped not { exit } if
@@ -102,9 +156,9 @@ setglobal
   { pop pop OwnMissingSet } {
     $error /errorname get /undefined ne { null 1 .quit } if
     $error /command get /get load eq {
-      1 index dup OwnMissingSet eq exch statusdict eq or { pop pop {} } { null 1 .quit } ifelse
+      1 index OwnIsInPrinter { pop pop {} } { null 1 .quit } ifelse
     } {
-      currentdict dup OwnMissingSet eq exch statusdict eq or not { null 1 .quit } if
+      currentdict OwnIsInPrinter not { null 1 .quit } if
     } ifelse
   } ifelse
 } bind loop`;

@@ -1,6 +1,7 @@
 // The entry point of an inspector process. It reads documents from stdin one at a time and reports what it
 // finds. It has no network, no files except its own code, and little memory, and it may be killed at any
 // time.
+import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
 import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { Socket } from "node:net";
@@ -66,6 +67,8 @@ export interface InspectionRequest {
   readonly password?: string;
   /** If set, the PDF is not inspected; it is sent back with this watermark. */
   readonly stamp?: StampOrder;
+  /** The commands of the driver that the document's queue is tied to. */
+  readonly commands?: readonly DriverCommand[];
 }
 
 const pieceBytes = 256 * 1024;
@@ -135,7 +138,7 @@ class InspectorProcess {
         return decodeRaster(createUrfDecoder(setup.settings), bytes);
       case "application/vnd.hp-PCL":
       case "application/vnd.hp-PCLXL":
-        return decodeRaster(createPclDecoder(request.format, setup.settings), bytes);
+        return decodeRaster(createPclDecoder(request.format, setup.settings, request.commands), bytes);
       case "application/octet-stream":
         return refuse("document-format-not-supported");
       default:
@@ -150,7 +153,9 @@ class InspectorProcess {
   ): Promise<DocumentFacts | Refusal> {
     const directory = supportsUnnamedFiles(tmpfsDirectory) ? tmpfsDirectory : undefined;
     const { start, document: file } = await peek(bytes.chunks(), headerSearchBytes);
-    const driver = isDriverFile(request.format, start) ? new DriverFileReader(request.format) : undefined;
+    const driver = isDriverFile(request.format, start)
+      ? new DriverFileReader(request.format, request.commands)
+      : undefined;
     const counted = driver ? streamForCounting(request.format, file, driver) : file;
     const document = await holdDocument(counted, { maxBytes: settings.maxBytes, directory });
     if (isRefusal(document)) return document;

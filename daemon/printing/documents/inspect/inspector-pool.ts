@@ -1,6 +1,7 @@
 // Inspects documents asynchronously. The result is a document's facts, such as its pages' sizes and colour,
 // or a refusal. A small pool of inspector processes takes documents from a bounded queue. The queue pauses
 // while clients are uploading documents. A malicious document can affect only the process that inspects it.
+import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
 import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
@@ -27,7 +28,7 @@ export interface Inspection {
   /**
    * Inspects a document. `open` may be called twice. `onFirstPage` receives a PNG thumbnail of page 1 if it
    * can be rendered. Throws Fault overloaded if the queue is full, the signal's reason, or any error of the
-   * stream.
+   * stream. `commands` are those of the driver that the document's queue is tied to.
    */
   inspect(
     format: DocumentFormat,
@@ -35,6 +36,7 @@ export interface Inspection {
     size: number,
     signal?: AbortSignal,
     onFirstPage?: (png: Uint8Array) => void,
+    commands?: readonly DriverCommand[],
   ): Promise<DocumentFacts | Refusal>;
   /**
    * Converts a document to a PDF for printing. The PDF is inspected again, because a PostScript program can
@@ -253,11 +255,11 @@ export function createInspection(options: InspectionOptions): Inspection {
       if (size > settings.maxBytes) return undefined;
       return queue.run(() => renderPage(open, page), { weight: size, signal: undefined });
     },
-    async inspect(format, open, size, signal, onFirstPage) {
+    async inspect(format, open, size, signal, onFirstPage, commands) {
       if (isHeldWhole(format) && size > settings.maxBytes)
         return refuse("document-too-large", { bytes: size });
       return (isOffice(format) ? officeQueue : queue).run(
-        () => inspect({ format, open, firstPage: onFirstPage }, signal),
+        () => inspect({ format, open, firstPage: onFirstPage, commands }, signal),
         {
           weight: isHeldWhole(format) ? size : 0,
           signal,

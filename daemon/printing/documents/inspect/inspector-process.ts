@@ -1,5 +1,6 @@
 // Manages one inspector process: starts it in the sandbox, feeds it one document at a time, validates its
 // results, and kills it on timeout.
+import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
 import type { ChildProcess } from "node:child_process";
 import { join } from "node:path";
 import type { Writable } from "node:stream";
@@ -37,6 +38,7 @@ export interface InspectionTask {
   readonly pdf?: () => (piece: Uint8Array) => void;
   readonly password?: string;
   readonly stamp?: StampOrder;
+  readonly commands?: readonly DriverCommand[] | undefined;
 }
 
 export interface Inspector {
@@ -257,14 +259,14 @@ class RunningInspector implements Inspector {
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
-    const { format, avoid, picture, firstPage, pdf, password, stamp } = task;
+    const { format, avoid, picture, firstPage, pdf, password, stamp, commands } = task;
     const begin: InspectionRequest = {
       format,
       ...(avoid ? { avoid } : {}),
       ...(picture ? { picture: picture.page } : {}),
       ...(firstPage ? { firstPage: true } : {}),
       ...(pdf ? { pdf: true } : {}),
-      ...defined({ password, stamp }),
+      ...defined({ password, stamp, commands }),
     };
     this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
     const stopped = Promise.race([resultReceived, this.gone]).then(

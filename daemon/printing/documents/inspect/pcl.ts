@@ -1,6 +1,7 @@
 // Counts the pages of PCL 5 and PCL XL, with or without a PJL wrapper, without rendering them. Page breaks,
 // sizes, copies and sides are read from the commands, and a page counts as colour if it selects colour. The
 // result is marked as estimated.
+import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
 import {
   type DocumentFacts,
   type DocumentFormat,
@@ -21,8 +22,9 @@ import type { RasterDecoder } from "./raster.ts";
 export function createPclDecoder(
   format: DocumentFormat,
   { maxPages }: { readonly maxPages: number },
+  commands?: readonly DriverCommand[],
 ): RasterDecoder {
-  const file = new DriverFileReader(format);
+  const file = new DriverFileReader(format, commands);
   const pages: Page[] = [];
   const sizes = new OddSizes();
   const requested: { copies?: number; sides?: Sides } = {};

@@ -129,6 +129,8 @@ function parseDriver(value: Record<string, unknown>, pages: number): DriverSetti
     finishes: filterKnown(allFinishes, value["finishes"]),
     paperType: typeof paperType === "string" && isOptionName(paperType) ? paperType : undefined,
     gray: flag("gray"),
+    hasGrayCommand: flag("hasGrayCommand"),
+    hasColorCommand: flag("hasColorCommand"),
     hasHeader: flag("hasHeader"),
     needsServer: flag("needsServer"),
     copiesInDocument: flag("copiesInDocument"),

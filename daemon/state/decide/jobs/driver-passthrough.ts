@@ -32,7 +32,7 @@ import type { Printer, Queue } from "../../../domain/printers/printing.ts";
 import type { QueueDriver } from "../../../domain/printers/queue-driver.ts";
 import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { Reservation } from "../../../domain/jobs/reservation.ts";
-import { hasLevel, originalsFrom } from "../../feature-levels.ts";
+import { driverCommandsFrom, hasLevel, originalsFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import { readTable, setTableEntry } from "../../tables.ts";
 import type { KeyReader, View } from "../../transaction-view.ts";
@@ -183,13 +183,16 @@ export const checkLockedPrintKept = (
 ): Refusal | undefined =>
   by.kind === "box" && original && lost?.includes("locked-print") ? refuse("locked-print-lost") : undefined;
 
-/** Returns a queue's driver with the current model of each printer that the driver is for. */
-export function withPrinterModels(view: View, driver: QueueDriver): QueueDriver {
+/**
+ * Returns a queue's driver with the current model of each printer that the driver is for. Its commands are
+ * left out until every box can use them.
+ */
+export function withPrinterModels(view: View, { commands, ...driver }: QueueDriver): QueueDriver {
   const printers = driver.printers.map(({ name }) => ({
     name,
     makeModel: view.get(keys.printer(name))?.capabilities?.makeModel ?? "",
   }));
-  return { ...driver, printers };
+  return { ...driver, ...(hasLevel(view, driverCommandsFrom) ? defined({ commands }) : {}), printers };
 }
 
 /** Replaces any earlier overrun of the same sender. */

@@ -179,6 +179,18 @@ test("a vendor driver's output is priced as greyscale only if the box can enforc
   assert.deepEqual(way({ colors: "color", language: pcl }), [{ times: 1 }, 4_500]);
 });
 
+test("a file with its driver's own command for grey passes, unless it also holds the one for colour", () => {
+  const world = createWithQueue({ driver: { ...driver, colors: "color" } });
+  const gray = { gray: true, hasGrayCommand: true, options: ["tray"] } as const;
+  const ways = [gray, { ...gray, hasColorCommand: true } as const].map((settings) =>
+    wayOf(world, send(world, { ...buildDocumentFacts(1, 2), driver: settings })),
+  );
+  assert.deepEqual(ways, [
+    [{ times: 1, gray: true }, 1_500],
+    [["tray"], 1_500],
+  ]);
+});
+
 test("blank backs between copies are free, whether the printer counts them or not", () => {
   const world = createWithQueue({ driver });
   const copies = {

@@ -5,6 +5,8 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { test } from "node:test";
 import type { DocumentFacts, DocumentFormat } from "../../../../../daemon/domain/jobs/document.ts";
+import type { DriverCommand } from "../../../../../daemon/domain/printers/queue-driver.ts";
+import { LearnedPostScript } from "../../../../../daemon/printing/documents/driver-files/learned-postscript.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import { DriverFileReader } from "../../../../../daemon/printing/documents/driver-files/file-reader.ts";
 import {
@@ -65,15 +67,15 @@ test("a document's format is detected behind any driver header, and never mistak
   assert.equal(await formatOf(inPjl(""), "text/plain"), postScript);
 });
 
-function read(file: string, format: DocumentFormat = postScript) {
-  const reader = new DriverFileReader(format);
+function read(file: string, format: DocumentFormat = postScript, commands?: readonly DriverCommand[]) {
+  const reader = new DriverFileReader(format, commands);
   reader.push(Buffer.from(file, "latin1"));
   reader.end();
   return reader.describe({ pages: [{ color: true, size: "a4" }], copiesInside: 1, engine: "test" }, {});
 }
 
-function factsOf(file: string, format?: DocumentFormat): DocumentFacts {
-  const facts = read(file, format);
+function factsOf(file: string, format?: DocumentFormat, commands?: readonly DriverCommand[]): DocumentFacts {
+  const facts = read(file, format, commands);
   assert.ok(!isRefusal(facts));
   return facts;
 }
@@ -298,4 +300,86 @@ test("the pages of a driver's PostScript are counted even if it calls procedures
     undefined,
   ]);
   assert.equal(await inspect(`${resident}${page}nonsense\n`), "document-damaged");
+});
+
+const learnedPjl: readonly DriverCommand[] = [
+  { means: "gray", code: "@PJL SET INKS=K" },
+  { means: "color", code: "@PJL SET INKS=ALL" },
+  { means: "two-sided-long-edge", code: "@PJL SET FACES=2" },
+  { means: "copies", code: "@PJL SET SETS=&copies;" },
+];
+
+const learnedPostScript: readonly DriverCommand[] = [
+  { means: "gray", code: "<</Inks 1>>\nsetpagedevice" },
+  { means: "color", code: "allinks" },
+  { means: "two-sided-short-edge", code: "2 faces" },
+  { means: "copies", code: "&copies; sets" },
+];
+
+test("a header is read by the commands that its queue learned from the driver", () => {
+  const readHeader = (...lines: string[]) => factsOf(inPjl(pjl(...lines)), postScript, learnedPjl);
+  const { driver, sidesInside, copiesInside } = readHeader("set inks = k", "SET FACES=2", "SET SETS=3");
+  assert.deepEqual(driver, { gray: true, hasGrayCommand: true, hasHeader: true });
+  assert.deepEqual([sidesInside, copiesInside], ["two-sided-long-edge", 3]);
+  assert.equal(readHeader("SET INKS=K", "SET INKS=RED").driver?.gray, undefined);
+  assert.equal(readHeader("SET INKS=ALL", "SET RENDERMODE=GRAYSCALE").driver?.gray, undefined);
+});
+
+test("the box asks for grey in the driver's own words, and removes its command for unpaid copies", async () => {
+  const commands = [...learnedPjl, ...learnedPostScript];
+  const sent = await original(inPjl(pjl("SET SETS=9")), { gray: true, commands });
+  assert.match(sent, /SET INKS=K\r\n@PJL ENTER.*Inks 1>>\nsetpagedevice\n\} stopped cleartomark\n72 500/s);
+  assert.doesNotMatch(sent, /SETS/);
+});
+
+test("a learned command of several lines is found wherever the file is cut", () => {
+  const lines = `${page}<< /Inks 1 >>\r\n\tsetpagedevice\n`.repeat(400).split(/(?<=\n)/);
+  const reader = new LearnedPostScript(learnedPostScript);
+  const marked = lines.map((line) => reader.push(line)).join("") + reader.end();
+  assert.equal(marked.match(/OwnRunGray/g)?.length, 400);
+  assert.equal(marked.replaceAll(/\{|\n\} OwnRunGray /g, ""), lines.join(""));
+});
+
+test("PostScript is grey only if it runs a command for grey before its pages, and stays with it", {
+  skip: needs("gs"),
+}, async (t) => {
+  const inspection = createInspection({ clock: systemClock, log: quietLog });
+  t.after(() => inspection.close());
+  const inspect = async (codes: readonly string[], commands?: readonly DriverCommand[]) => {
+    const file = `%!PS\n${codes.map((code) => `[{\n${code}\n} stopped cleartomark\n`).join("")}${page}`;
+    const found = await inspection.inspect(
+      postScript,
+      () => stream(file),
+      file.length,
+      undefined,
+      undefined,
+      commands,
+    );
+    assert.ok(!isRefusal(found));
+    return found;
+  };
+  const ricoh = "(gray) RCsetdevicecolor";
+  for (const code of [
+    ricoh,
+    "<</BRProcessColor 1>> setpagedevice",
+    "<</HQColorMode 2>> setpagedevice",
+    "statusdict /HQColorMode 1 put",
+    "2 setcolormode",
+    "5 4 false <<>> true /DriverOps /ProcSet findresource /setcolmode get exec",
+  ])
+    assert.deepEqual((await inspect([code])).driver, { gray: true }, code);
+  const gray = "<< /Inks 1 >> setpagedevice";
+  for (const codes of [
+    ["statusdict /HQColorMode 2 put", ricoh],
+    ["systemdict /showpage get exec", ricoh],
+    [`% ${gray}`, `false { ${gray} } if`],
+    [gray, page, "<</Inks 3>>setpagedevice"],
+  ])
+    assert.equal((await inspect(codes, learnedPostScript)).driver, undefined, codes.join(" "));
+  const found = await inspect(
+    [gray, "2 faces", "12 sets", "product (Copier) eq {allinks} if"],
+    learnedPostScript,
+  );
+  assert.deepEqual(found.driver, { gray: true, hasGrayCommand: true, hasColorCommand: true });
+  assert.deepEqual([found.sidesInside, found.copiesInside], ["two-sided-short-edge", 12]);
 });
