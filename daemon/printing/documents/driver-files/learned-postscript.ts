@@ -37,11 +37,14 @@ function toPattern(tokens: readonly string[], open?: string): string {
   return patterns.join(String.raw`\s*`);
 }
 
-/** If a command for grey has a single value, then any other value in its place may mean colour. */
+/**
+ * If a command for grey has a single value, then any other value in its place may mean colour. The standard
+ * command is left to Ghostscript, because Epson's drivers name a colour model before they choose grey.
+ */
 function otherValuesOf({ means, code }: DriverCommand): readonly CommandPattern[] {
   const tokens = tokensOf(code);
   const values = tokens.filter((each) => value.test(each));
-  return means === "gray" && values.length === 1
+  return means === "gray" && values.length === 1 && !tokens.includes("/ProcessColorModel")
     ? [{ means: "color", source: toPattern(tokens, values[0]) }]
     : [];
 }
