@@ -43,9 +43,12 @@ export function driverFieldsOf(
 ) {
   if (JSON.stringify(choice) === JSON.stringify(driverChoiceOf(queue))) return {};
   const driverPrinters = choice.driver.printers.filter((name) => printers.includes(name));
+  // The commands that were learned from one driver say nothing about another.
+  const { commands: _, ...withoutCommands } = choice.driver;
+  const driver = choice.driver.name === queue?.driver?.name ? choice.driver : withoutCommands;
   return {
     raw: choice.kind === "raw",
-    driver: choice.kind === "driver" && { ...choice.driver, printers: driverPrinters },
+    driver: choice.kind === "driver" && { ...driver, printers: driverPrinters },
   };
 }
 
