@@ -269,3 +269,5 @@ export const boxReturnsFrom = 3;
  * would ignore that.
  */
 export const localRecordsFrom = 4;
+/** A printer's address can state `color=yes`, and a USB printer's `color=no`. An older box would not open it. */
+export const statedColorFrom = 4;

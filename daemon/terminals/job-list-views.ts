@@ -77,7 +77,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     ...defined({ rest: toRestView({ ...row.job, ticket: row.ticket }) }),
     checking: isChecking(row),
     color: price ? price.impressionsColor > 0 : hasColor(row),
-    ...defined({ impressions }),
+    ...defined({ impressions, colorEstimated: price && row.job.document?.facts?.estimated }),
     ...(offer ? { printer: offer.printer } : {}),
     ...(price ? { price: price.total, ...defined({ offer: price.offered, resized: price.resized }) } : {}),
     ...(refusal ? { refusal } : {}),

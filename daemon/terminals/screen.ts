@@ -60,6 +60,8 @@ export interface RowView {
   readonly leavesOut?: readonly OmittedOption[];
   /** Changes of size. Printing agrees to them, so they must be on the screen before the key that prints. */
   readonly resized?: readonly SizeChange[];
+  /** Set if the box cannot draw the pages, so that their colour is estimated for the price. */
+  readonly colorEstimated?: true;
   /** Set if the box that holds the document is unreachable, so that no printer can print it now. */
   readonly away?: AwayBox;
   /** Changes that the site's rules make to the job. */

@@ -233,6 +233,7 @@ function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
       : []),
     ...sizeSentences(language, row.resized).flatMap((sentence) => sentencePages(sentence)),
     ...listOtherOmissions(row).map((option): TwoLines => [name, say(language, `pad.leaves-out.${option}`)]),
+    ...(row.colorEstimated ? sentencePages(say(language, "job.color-estimated.short")) : []),
     ...ruled.flatMap((change) => sentencePages(say(language, `rule.becomes.${change}`))),
     ...(ruledActivity === undefined
       ? []

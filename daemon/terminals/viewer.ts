@@ -125,6 +125,7 @@ export function outlookTexts(viewer: Viewer, row: RowView): string[] {
       ? [say(language, "screen.standing", { printer: name, reasons: reasonsText(viewer, stopped) })]
       : []),
     ...differenceSentences(language, name, row),
+    ...(row.colorEstimated ? [say(language, "job.color-estimated")] : []),
     ...ruled.map((change) => say(language, `rule.becomes.${change}`)),
     ...(ruledActivity === undefined
       ? []

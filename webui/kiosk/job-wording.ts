@@ -94,6 +94,7 @@ function buildJobWording(words: Words, currency: string): JobWording {
         ...(away ? [say("job.away.why", { box: away.box })] : []),
         ...(stopped ? [say("screen.standing", { printer, reasons: wording.reasons(stopped) })] : []),
         ...differenceSentences(language, printer, row),
+        ...(row.colorEstimated ? [say("job.color-estimated")] : []),
         ...ruled.map((change) => say(`rule.becomes.${change}`)),
         ...(ruledActivity === undefined ? [] : [say("rule.becomes.activity", { activity: ruledActivity })]),
         ...(nearest

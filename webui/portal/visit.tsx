@@ -94,6 +94,7 @@ function DocumentCard({ job }: { readonly job: MyJobView }) {
           ) : (
             <Hint role="status">{say("visit.reading")}</Hint>
           )}
+          {job.colorEstimated && <Text size="sm">{say("job.color-estimated")}</Text>}
           {(job.sentence ?? place?.sentence) && <Text size="sm">{job.sentence ?? place?.sentence}</Text>}
           {place?.otherwise && <Text size="sm">{place.otherwise.join(" ")}</Text>}
           {job.impressions !== undefined && (

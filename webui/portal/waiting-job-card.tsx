@@ -207,7 +207,12 @@ function JobSummary({ job }: { readonly job: MyJobView }) {
           copies > 1 && !job.rest?.page ? say("portal.copies-of", { n: copies }) : "",
           job.pages === "" ? "" : say("portal.only-pages", { pages: job.pages }),
         ];
-  return <Hint className="figures">{facts.filter((fact) => fact !== "").join(" · ")}</Hint>;
+  return (
+    <>
+      <Hint className="figures">{facts.filter((fact) => fact !== "").join(" · ")}</Hint>
+      {job.colorEstimated && <Hint>{say("job.color-estimated")}</Hint>}
+    </>
+  );
 }
 
 /**

@@ -25,6 +25,8 @@ import {
   type Feature,
   listUnsupportedFeatures,
   type SheetBack,
+  ensuresGray,
+  withKnownColor,
 } from "../printers/printer-capabilities.ts";
 import {
   chooseDpi,
@@ -36,7 +38,7 @@ import {
   type RasterType,
   sheetBackFor,
 } from "../printers/raster.ts";
-import { adaptTicketToPrinter } from "./ticket-adaptation.ts";
+import { adaptTicketToPrinter, hasColorPages } from "./ticket-adaptation.ts";
 import { zoomToOwnSize, withCommonestPaper } from "./page-fitting.ts";
 
 /** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
@@ -63,6 +65,8 @@ export interface ConversionSpec {
   readonly target: TargetFormat;
   /** Convert to greyscale, even if pages have colour. */
   readonly gray: boolean;
+  /** Set if the printer would print any colour that the conversion to greyscale leaves in the document. */
+  readonly isStrictlyGray?: true;
   /** The pages to print, as ranges in ascending order without overlaps. */
   readonly pageRanges?: NonNullable<Ticket["pageRanges"]>;
   /** Layout of several pages on one side. Requires `sheet`. */
@@ -143,6 +147,12 @@ export function planPrint(
   capabilities: Capabilities = defaultCapabilities,
   engines: readonly ConversionEngine[] = [],
 ): PrintPlan | MissingFeatures {
+  if (capabilities.colorUnknown && requested.color !== "color" && hasColorPages(facts, requested)) {
+    // The printer may have colour, so the job costs the price of black only if it can be made grey.
+    const inColor = withKnownColor(capabilities, true);
+    const gray = planPrint({ ...requested, color: "monochrome" }, facts, format, inColor, engines);
+    return "lacks" in gray ? planPrint(requested, facts, format, inColor, engines) : gray;
+  }
   const formatCapabilities = capabilitiesForFormat(capabilities, format);
   if (passThroughFormats.includes(format))
     return planPassThrough(requested, facts, format, formatCapabilities);
@@ -180,9 +190,14 @@ function listMissingFeatures(request: PrintRequest): readonly Feature[] {
     : ["document-format", ...lacks];
 }
 
+/** Whether colour pages are charged as black, and only their conversion makes sure that they come out so. */
+const needsGrayDocument = ({ ticket, facts, able }: PrintRequest): boolean =>
+  ticket.color === "monochrome" && !ensuresGray(able) && hasColorPages(facts, ticket);
+
 /** Whether a document that the printer accepts should still be converted if the box can do so. */
 function gainsByConversion(request: PrintRequest): boolean {
   const { ticket, facts, format, able: capabilities } = request;
+  if (needsGrayDocument(request)) return true;
   // Do not convert a JPEG that the printer accepts. Printers scale it to the paper anyway, and it should look
   // the same whether one copy is printed or several.
   if (format === "image/jpeg") return false;
@@ -359,6 +374,7 @@ function buildConversionSpec(
   return {
     target,
     gray: ticket.color === "monochrome",
+    ...(needsGrayDocument(request) && !isStreamed(target) ? { isStrictlyGray: true } : {}),
     ...(ticket.pageRanges ? { pageRanges: rangesOf(facts, ticket) } : {}),
     copies,
     sides: capabilities.duplex && !(copies > 1 && impressions === 1) ? sidesOf(facts, ticket) : "one-sided",

@@ -8,7 +8,6 @@ import {
   impressionsInCopy,
   mergeDocumentSettings,
   type PackedFacts,
-  pagesOf,
   passThroughFormats,
   plainTicket,
   type Ticket,
@@ -22,7 +21,8 @@ import { isSameModel, type Printer, type Queue } from "../printers/printing.ts";
 import { defaultTicket } from "../printers/queue-defaults.ts";
 import { driverLanguages, type QueueDriver } from "../printers/queue-driver.ts";
 import { isRefusal, type Refusal } from "../refusal.ts";
-import type { OmittedOption } from "./ticket-adaptation.ts";
+import { type OmittedOption, hasColorPages } from "./ticket-adaptation.ts";
+import { type Capabilities, defaultCapabilities, mayPrintColor } from "../printers/printer-capabilities.ts";
 
 /** How to send a client's file to the printer as its driver wrote it, without converting it. */
 export interface OriginalPlan {
@@ -168,7 +168,7 @@ function hasSameEffect(first: Ticket, second: Ticket, facts: PackedFacts): boole
       sides,
       ...rest
     } = ticket;
-    const isGray = color === "monochrome" && pagesOf(facts, ticket).some((page) => page.color);
+    const isGray = color === "monochrome" && hasColorPages(facts, ticket);
     const options = Object.entries(rest).toSorted(([a], [b]) => (a < b ? -1 : 1));
     return JSON.stringify([
       isGray,
@@ -206,21 +206,44 @@ export function planOriginal(
     copies: ticket.copies,
     color: isGray ? "monochrome" : "auto",
   });
-  const { color = true, colorModes = [] } = printer.capabilities ?? {};
+  const { capabilities = defaultCapabilities } = printer;
   if (facts.original.driver === undefined)
-    return queue.raw ? { ticket: buildPricingTicket(!color), original: { raw: true, times } } : undefined;
+    return queue.raw
+      ? { ticket: buildPricingTicket(!mayPrintColor(capabilities)), original: { raw: true, times } }
+      : undefined;
   if (!queue.driver || queue.driver.name !== facts.original.driver || !isTiedTo(queue.driver, printer))
     return undefined;
-  const { colors = color ? "color" : "black" } = queue.driver;
-  const wantsGray = own.color === "monochrome" && pagesOf(facts, own).some((page) => page.color);
-  if (colors === "black" || !wantsGray)
-    return { ticket: buildPricingTicket(colors === "black"), original: { times } };
-  // The printer may ignore the file's own grey command, so charge for grey only if the box can enforce it.
-  const { hasGrayCommand, hasColorCommand } = facts.driver ?? {};
-  const takesGray = hasGrayCommand || colors === "color-or-gray" || colorModes.includes("monochrome");
-  if (takesGray && !hasColorCommand)
-    return { ticket: buildPricingTicket(true), original: { times, gray: true } };
-  return canConvert ? undefined : { ticket: buildPricingTicket(false), original: { times } };
+  const color = chooseOriginalColor(queue.driver, capabilities, own, facts);
+  if (color === "needs-conversion" && canConvert) return undefined;
+  return color === "gray-by-command"
+    ? { ticket: buildPricingTicket(true), original: { times, gray: true } }
+    : { ticket: buildPricingTicket(color === "black"), original: { times } };
+}
+
+/**
+ * Says how the colour of a driver's file comes out. The printer may ignore the file's own grey command, and a
+ * driver for black printers may leave colour in the file. So grey is charged only if the box can enforce it.
+ */
+function chooseOriginalColor(
+  { colors }: QueueDriver,
+  printer: Capabilities,
+  own: Ticket,
+  facts: PackedFacts,
+): "as-sent" | "black" | "gray-by-command" | "needs-conversion" {
+  const isForBlack = colors === undefined ? !printer.color : colors === "black";
+  if (!hasColorPages(facts, own)) return isForBlack ? "black" : "as-sent";
+  if (isForBlack && !mayPrintColor(printer)) return "black";
+  if (!isForBlack && own.color !== "monochrome") return "as-sent";
+  if (facts.driver?.hasColorCommand) return "needs-conversion";
+  if (
+    facts.driver?.hasGrayCommand ||
+    colors === "color-or-gray" ||
+    printer.colorModes?.includes("monochrome")
+  )
+    return "gray-by-command";
+  // A driver that says that its printer is black is believed, unless the printer says otherwise.
+  const reportsColor = printer.color && printer.askedAt !== 0;
+  return colors === "black" && !reportsColor ? "gray-by-command" : "needs-conversion";
 }
 
 const isTiedTo = ({ printers }: QueueDriver, { name, capabilities }: Printer): boolean =>
@@ -269,7 +292,7 @@ export function listLostOptions(
  * before printing.
  */
 export function listOmissions(
-  { original, lost = [] }: Pick<Quote, "original" | "lost">,
+  { original, lost = [], impressionsColor = 0 }: Partial<Quote>,
   facts: PackedFacts,
   differences: readonly OmittedOption[],
 ): readonly OmittedOption[] {
@@ -277,5 +300,7 @@ export function listOmissions(
     facts.driver?.removed?.includes("storing") && facts.original?.sent === undefined
       ? (["driver-storing"] as const)
       : [];
-  return [...(original ? [] : differences), ...lost.map((option) => `driver-${option}` as const), ...storing];
+  // A file that cannot be made grey keeps its colour at a printer that may have some.
+  const actual = differences.filter((option) => option !== "color" || impressionsColor === 0);
+  return [...(original ? [] : actual), ...lost.map((option) => `driver-${option}` as const), ...storing];
 }

@@ -33,7 +33,7 @@ export function adaptTicketToPrinter(
   const media =
     (requestedMedia === undefined ? inTray.media : undefined) ??
     preferLoadedPaper(chooseMediaToSend(requestedMedia, pages, capabilities), pages, capabilities);
-  const wantsColor = ticket.color === "color" && pages.some(({ color }) => color);
+  const wantsColor = ticket.color === "color" && hasColorPages(facts, ticket);
   return {
     ...rest,
     ...defined({ media, paperType: ticket.paperType ?? inTray.paperType }),
@@ -44,6 +44,10 @@ export function adaptTicketToPrinter(
       : { sides: "one-sided" }),
   };
 }
+
+/** Whether any of the selected pages has colour, whichever colour mode the ticket asks for. */
+export const hasColorPages = (facts: PackedFacts, ticket: Ticket): boolean =>
+  pagesOf(facts, ticket).some(({ color }) => color);
 
 /** Copies of a single sheet come out the same, collated or not. */
 const hasOrderOfCopies = (ticket: Ticket, facts: PackedFacts): boolean =>

@@ -14,6 +14,8 @@ export interface DeviceIdentity {
 export interface SeenDevice extends DeviceIdentity {
   readonly makeModel?: string;
   readonly color?: boolean;
+  /** Set if the device did not say whether it has colour, so that `color` proves nothing. */
+  readonly colorUnknown?: true;
 }
 
 /** The serial number decides first, because a reset can change a UUID. */

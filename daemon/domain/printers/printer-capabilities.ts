@@ -10,6 +10,8 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   readonly makeModel: string;
   readonly formats: readonly string[];
   readonly color: boolean;
+  /** Set if `color` is false only because the printer did not say. It may still print colour that it is sent. */
+  readonly colorUnknown?: true;
   readonly duplex: boolean;
   readonly copies: number;
   readonly media: readonly string[];
@@ -21,6 +23,10 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   readonly margin?: number;
   /** IPP's print-color-mode-supported. If absent, the box cannot override the printer's colour mode. */
   readonly colorModes?: readonly string[];
+  /** The PJL commands that make this printer print in grey, besides the usual `RENDERMODE=GRAYSCALE`. */
+  readonly grayCommands?: readonly string[];
+  /** Set for a folder, which stores a document as it is, whatever colour mode is requested. */
+  readonly storesFiles?: true;
   /** IPP's number-up-supported. If absent, only one page per side. */
   readonly numberUp?: readonly number[];
   /** Whether the printer supports page ranges. If not, it prints every page that it is sent. */
@@ -49,6 +55,30 @@ export interface Capabilities extends OptionCapabilities, FormatCapabilities {
   /** When the printer was last queried. 0 if it has never answered, so these capabilities are assumed. */
   readonly askedAt: number;
 }
+
+export type ColorSupport = Pick<Capabilities, "color" | "colorUnknown">;
+
+/** Returns the capabilities for a printer that has colour, lacks it, or (for undefined) does not say. */
+export const toColorSupport = (hasColor: boolean | undefined): ColorSupport =>
+  hasColor === undefined ? { color: false, colorUnknown: true } : { color: hasColor };
+
+/** Fills in whether a printer has colour, unless that is known already. */
+export function withKnownColor(capabilities: Capabilities, hasColor: boolean | undefined): Capabilities {
+  const { colorUnknown, ...rest } = capabilities;
+  return colorUnknown && hasColor !== undefined ? { ...rest, color: hasColor } : capabilities;
+}
+
+/** Whether colour in a document could reach the paper. */
+export const mayPrintColor = ({ color, colorUnknown }: ColorSupport): boolean =>
+  color || colorUnknown === true;
+
+/**
+ * Whether a printer is sure to print a colour document in grey when it is asked to. A print server is not,
+ * because the driver behind it may ignore the request.
+ */
+export const ensuresGray = (printer: Capabilities): boolean =>
+  !mayPrintColor(printer) ||
+  (printer.colorModes?.includes("monochrome") === true && !printer.passesOn && !printer.storesFiles);
 
 /** A quarter of an inch, in hundredths of a mm. Laser printers print at least this close to each edge. */
 export const usualMargin = 635;

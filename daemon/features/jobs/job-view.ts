@@ -1,7 +1,7 @@
 // Jobs, live and ended, as the API shows them.
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import { copiesOf, type Tally, tallyOfCopy } from "../../domain/jobs/document.ts";
+import { copiesOf, type Tally, tallyOfCopy, passThroughFormats } from "../../domain/jobs/document.ts";
 import type { JobId, PrinterName, ReservationId } from "../../domain/ids.ts";
 import { isFirstPart, isLatePages, sentPartOf } from "../../domain/jobs/job-parts.ts";
 import { toRestView } from "../../domain/jobs/job-rest.ts";
@@ -171,6 +171,7 @@ const toEndedJobView = (
   ...userNameOf(core, row),
   ...toWatermarkField(job, row.watermarked),
   ...endedBy(core, { ...row, ended, at }),
+  ...(passThroughFormats.some((format) => format === row.report?.format) ? { colorEstimated: true } : {}),
   ...(row.verified === false ? { unproven: true } : {}),
   ...pendingReviewOf(core, job, row.reservation, row.review),
 });
@@ -217,6 +218,7 @@ export function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"
     ...(copyOn ? { copyOn } : {}),
     ...defined({ printer: job.printer, activity: job.activity, fields: job.fields }),
     ...(document ? { format: document.format, bytes: document.bytes } : {}),
+    ...defined({ colorEstimated: document?.facts?.estimated }),
   };
 }
 

@@ -211,6 +211,7 @@ function describeWaitingJob(writer: Writer, title: string, job: Job, n: number):
     ...(refusal ? [refusal] : describePayer(writer, place, place.purse as Purse | undefined)),
     ...(place.ruled ? effectSentences(language, { becomes: place.ruled }) : []),
     ...(place.otherwise ?? []),
+    job.document?.facts?.estimated && say(language, "job.color-estimated"),
     changes.length > 0 && say(language, "way.in-portal", { ways: changes.join(" / ") }),
     ways.find(({ change }) => !change)?.label,
     isPrinterDown(place.state) && say(language, "mail.print.printer-down", { printer }),

@@ -62,6 +62,8 @@ const orderView = myOrderView
     name: z.string(),
     /** The list price at the cheapest printer; absent if the document cannot be priced. */
     estimate: moneyOut.exactOptional(),
+    /** True if the box cannot draw the pages, so that their colour is estimated. */
+    colorEstimated: z.literal(true).exactOptional(),
     /** Printed sides over all copies. */
     impressions: z.int().exactOptional(),
     /** Printers that can print the order now. */

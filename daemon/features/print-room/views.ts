@@ -84,6 +84,7 @@ export function buildOrderView({ accounting }: Core, order: PrintRoomOrder): Ord
     ...(order.state === "accepted" && !job ? { stopped: true } : {}),
     login: user.login,
     name: user.name,
+    ...defined({ colorEstimated: job?.document?.facts?.estimated }),
     ...(validQuote
       ? { estimate: estimateOrderPrice(validQuote, request, room), impressions: validQuote.impressions }
       : {}),

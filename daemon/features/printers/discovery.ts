@@ -104,5 +104,5 @@ function numberTitle(title: string, taken: Set<string>): string {
  */
 const toDeviceKey = (uri: string): string => {
   const { hostname, port, pathname, search } = new URL(uri.replace(/^ipps?:/i, "http:"));
-  return `${hostname}:${port === "" ? "631" : port}${search.startsWith("?serial=") ? search : pathname}`;
+  return `${hostname}:${port === "" ? "631" : port}${search.startsWith("?serial=") ? search.split("&")[0] : pathname}`;
 };

@@ -65,6 +65,7 @@ export function buildPrinterView(context: PrintersContext, printer: Printer): Pr
           ...(capabilities.makeModel === "" ? {} : { makeModel: capabilities.makeModel }),
           formats: [...capabilities.formats],
           color: capabilities.color,
+          ...defined({ colorUnknown: capabilities.colorUnknown }),
           duplex: capabilities.duplex,
           ...printerOptionsView(capabilities),
           ...(capabilities.passesOn ? { passesOn: true } : {}),

@@ -147,7 +147,7 @@ export function createTerminalService({
       const capabilities = accounting.query({ name: "printer", printer })?.capabilities;
       const facts = job?.document?.facts;
       const quote =
-        facts?.driver || facts?.original
+        facts?.driver || facts?.original || capabilities?.colorUnknown
           ? accounting.query({ name: "quote", job: id, printer, ticket })
           : undefined;
       return {

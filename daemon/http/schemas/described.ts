@@ -223,6 +223,7 @@ const listedJob = z.object({
   nearest: z.object({ printer: z.string(), price: moneyOut, here: z.boolean() }).exactOptional(),
   checking: z.boolean(),
   sentTwice: optionalFlag,
+  colorEstimated: optionalFlag,
   lock: z.enum(["document", "pin"]).exactOptional(),
 });
 

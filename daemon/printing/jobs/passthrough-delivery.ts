@@ -17,6 +17,7 @@ import { pjlCodeCommands, postScriptCodeLine } from "../printers/drivers/account
 import type { Progress } from "../printers/drivers/driver-interface.ts";
 import type { Delivery } from "./delivery.ts";
 import type { Deliver } from "./release.ts";
+import { type Capabilities, defaultCapabilities } from "../../domain/printers/printer-capabilities.ts";
 
 export interface OriginalDeliveryDeps extends AccountingCodeDeps {
   readonly conversion: Pick<Conversion, "keep">;
@@ -47,7 +48,9 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
       await stored.close();
     }
   };
-  return async (order, job, reservation, controls) => {
+  return async (released, job, reservation, controls) => {
+    // A tint too faint to count, or colour that the box cannot see in PCL, must not come out for the price of black.
+    const order = { ...released, prefersBlack: reservation.quote.impressionsColor === 0 };
     const { original, facts } = reservation;
     if (original === undefined)
       return order.format === "application/pdf" && facts.driver?.hasHeader
@@ -63,14 +66,15 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
       original: defined({ raw, gray, locked }),
     };
     if (raw) return send(asOriginal, job, reservation, controls);
-    const makeModel =
-      accounting.query({ name: "printer", printer: reservation.printer })?.capabilities?.makeModel ?? "";
+    const capabilities =
+      accounting.query({ name: "printer", printer: reservation.printer })?.capabilities ??
+      defaultCapabilities;
     const accountingCode = facts.driver?.options?.includes("user-code")
       ? undefined
       : findAccountingCode(deps, reservation.printer, reservation.id);
     const driver = accounting.query({ name: "queue", queue: job.queue })?.driver;
     const document = streamOriginal(order.document(), {
-      ...buildOriginalOptions(reservation, original, makeModel, accountingCode),
+      ...buildOriginalOptions(reservation, original, capabilities, accountingCode),
       ...(driver ? defined({ commands: driver.commands }) : {}),
     });
     return withDocument({ ...asOriginal, ...defined({ accountingCode }) }, document, (ready) =>
@@ -82,7 +86,7 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
 function buildOriginalOptions(
   reservation: Reservation,
   { gray }: OriginalPlan,
-  makeModel: string,
+  { makeModel, grayCommands = [] }: Capabilities,
   code: AccountingCode | undefined,
 ): OriginalOptions {
   const { driver, original } = reservation.facts;
@@ -91,7 +95,7 @@ function buildOriginalOptions(
     isLocked: isLockedPrint(reservation),
     locksByStoring: /\b(?:Brother|Dell)\b/i.test(`${original?.driver} ${makeModel}`),
     gray: gray === true,
-    pjl: pjlCodeCommands(code),
+    pjl: [...pjlCodeCommands(code), ...(gray ? grayCommands : [])],
     postScript: (code && postScriptCodeLine(code)) ?? "",
   };
 }

@@ -73,8 +73,11 @@ export const createReplacedFault = (): Fault =>
 /** Whether a device contradicts the capabilities by which prices are calculated. */
 export function isOtherModel(
   known: Capabilities | undefined,
-  { makeModel = "", color }: SeenDevice = {},
+  { makeModel = "", color, colorUnknown }: SeenDevice = {},
 ): boolean {
   if (known === undefined || known.askedAt === 0) return false;
-  return !isSameModel(known.makeModel, makeModel) || (color !== undefined && color !== known.color);
+  // Silence about colour contradicts only a record by which the device itself listed colour modes.
+  const isTelling = color !== undefined && (!colorUnknown || known.colorModes !== undefined);
+  const isOtherColor = isTelling && color !== known.color;
+  return !isSameModel(known.makeModel, makeModel) || isOtherColor;
 }

@@ -170,8 +170,10 @@ export class PrinterMonitor {
       const fetched = await this.deviceFor(name).capabilities(newTimeout());
       await this.#fetchStatus(name, newTimeout());
       const before = this.#deps.accounting.query({ name: "printer", printer: name })?.capabilities;
-      // A printer that reported nothing (asleep or busy) keeps its previous capabilities.
-      const capabilities = fetched.askedAt === 0 && before ? before : fetched;
+      // A printer that reported nothing (asleep or busy) keeps the capabilities that it last reported.
+      // What was only assumed of its colour is assumed anew.
+      const capabilities =
+        fetched.askedAt === 0 && before && !isColorReassumed(before, fetched) ? before : fetched;
       if (isOtherModel(before, capabilities))
         this.#deps.pages?.forget(deviceOf({ uri: this.addressOf(name) }));
       const refusal = await this.#report(
@@ -406,3 +408,6 @@ const unreachableCondition = (name: PrinterName, error: unknown): PrinterConditi
 const isSameCapabilities = (before: Capabilities | undefined, current: Capabilities): boolean =>
   before !== undefined &&
   JSON.stringify({ ...before, askedAt: 0 }) === JSON.stringify({ ...current, askedAt: 0 });
+
+const isColorReassumed = (before: Capabilities, now: Capabilities): boolean =>
+  before.askedAt === 0 && before.colorUnknown !== now.colorUnknown;

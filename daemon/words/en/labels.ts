@@ -83,6 +83,8 @@ export const labels = {
   "lock.pin.type": "Type its PIN",
   "lock.open": "Open",
   "job.twice": "sent twice",
+  "job.color-estimated": "The colour of these pages cannot be checked. It is estimated for the price.",
+  "job.color-estimated.short": "colour estimated",
   "job.twice.why": "You just sent the same document. Print this one only if you want it twice.",
 
   "mode.direct": "direct",

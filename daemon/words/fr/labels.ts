@@ -85,6 +85,8 @@ export const labels: Translation<typeof english> = {
   "lock.pin.type": "Taper son PIN",
   "lock.open": "Ouvrir",
   "job.twice": "envoyé deux fois",
+  "job.color-estimated": "La couleur de ces pages ne peut pas être vérifiée. Elle est estimée pour le prix.",
+  "job.color-estimated.short": "couleur estimée",
   "job.twice.why":
     "Vous venez d'envoyer le même document. Imprimez celui-ci seulement si vous en voulez deux.",
 

@@ -129,7 +129,12 @@ function buildAmountColumns({ say, money, date, count }: Words) {
   const amountColumn = (key: "price" | "charged", head: string): Column<JobView> => ({
     key,
     head,
-    text: ({ [key]: value }) => (value === undefined ? "" : money(value)),
+    text: ({ [key]: value, colorEstimated }) =>
+      value === undefined
+        ? ""
+        : colorEstimated
+          ? `${money(value)} (${say("job.color-estimated.short")})`
+          : money(value),
     sort: ({ [key]: value = -1 }) => value,
     cell: ({ [key]: value }) => (value === undefined ? "" : value / 10_000),
     figures: true,

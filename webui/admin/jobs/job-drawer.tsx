@@ -74,6 +74,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
         <StatusBadge tone={tone}>{word}</StatusBadge>
       </Group>
       {reason !== undefined && <Text>{reason}</Text>}
+      {job.colorEstimated && <Text size="sm">{say("job.color-estimated")}</Text>}
       <Allowed to="jobs.change">
         <ApproveChargeButton key={`${job.id} approve`} job={job} />
       </Allowed>

@@ -136,6 +136,7 @@ function OrderDetails({ order }: { readonly order: OrderView }) {
           [say("orders.due"), formatDue(language, due)],
           [say("orders.note"), note],
           [say("orders.estimate"), estimate === undefined ? undefined : money(estimate)],
+          [say("portal.color"), order.colorEstimated && say("job.color-estimated")],
           [say("orders.price"), price === undefined ? undefined : money(price)],
           [
             say("orders.part"),

@@ -19,25 +19,52 @@ const languages = [
 export const reportsNoCapabilities = ({ uri, askedAt, formats }: PrinterView): boolean =>
   askedAt === undefined && formats !== undefined && /^(?:socket|lpd):\/\/(?!localhost\b)/.test(uri);
 
+/** Says whether a printer reports all but its colour, which its address can state or states already. */
+export const leavesColorOpen = (printer: PrinterView): boolean =>
+  !reportsNoCapabilities(printer) &&
+  /^(?:socket|lpd|usb):(?!\/\/localhost\b)/.test(printer.uri) &&
+  (printer.colorUnknown === true || /[?&]color=/.test(printer.uri));
+
+interface UriProps {
+  readonly uri: string;
+  readonly change: (uri: string) => void;
+}
+
+function withParam(uri: string, name: string, value: string | undefined): string {
+  const url = new URL(uri);
+  if (value === undefined) url.searchParams.delete(name);
+  else url.searchParams.set(name, value);
+  return url.href;
+}
+
+/** Asks whether a printer has colour. */
+export function ColorQuestion({ uri, change }: UriProps) {
+  const { say } = useWords();
+  if (!URL.canParse(uri)) return null;
+  return (
+    <NativeSelect
+      label={say("printer.color.question")}
+      description={say("printer.color.hint")}
+      data={[
+        { value: "", label: say("printer.color.unknown") },
+        { value: "yes", label: say("portal.in-color") },
+        { value: "no", label: say("portal.in-black") },
+      ]}
+      value={new URL(uri).searchParams.get("color") ?? ""}
+      onChange={({ currentTarget: { value } }) => change(withParam(uri, "color", value || undefined))}
+    />
+  );
+}
+
 /**
  * Fields for a printer's document format and its colour and two-sided support. Each is stored as a parameter
  * of the printer's URI.
  */
-export function CapabilityFields({
-  uri,
-  change,
-}: {
-  readonly uri: string;
-  readonly change: (uri: string) => void;
-}) {
+export function CapabilityFields({ uri, change }: UriProps) {
   const { say } = useWords();
   if (!URL.canParse(uri)) return null;
   const url = new URL(uri);
-  const setParam = (name: string, value: string | undefined): void => {
-    if (value === undefined) url.searchParams.delete(name);
-    else url.searchParams.set(name, value);
-    change(url.href);
-  };
+  const setParam = (name: string, value: string | undefined): void => change(withParam(uri, name, value));
   const renderCheckbox = (name: "color" | "duplex", label: string) => (
     <CheckboxField
       label={label}

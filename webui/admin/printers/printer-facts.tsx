@@ -19,6 +19,7 @@ export function PrinterFacts({ printer }: { readonly printer: PrinterView }) {
           say("admin.printer.can"),
           capabilities.length === 0 || reportsNoCapabilities(printer) ? undefined : capabilities.join(", "),
         ],
+        [say("portal.color"), printer.colorUnknown && say("printer.color.unknown")],
         // Show the "asked" entry only to say that the printer was never queried. Do not show the time in
         // `askedAt`, which would mislead: it is when the printer's data first arrived, not when the printer
         // last responded. The printer's state already shows whether it responds.

@@ -13,7 +13,12 @@ import { TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { UnitInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
-import { CapabilityFields, reportsNoCapabilities } from "./capability-fields.tsx";
+import {
+  CapabilityFields,
+  ColorQuestion,
+  leavesColorOpen,
+  reportsNoCapabilities,
+} from "./capability-fields.tsx";
 import { PrinterSearch } from "./find-printer.tsx";
 import { OpenPorts } from "./open-ports.tsx";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
@@ -197,6 +202,7 @@ function AddressFields({ printer, uri, change }: AddressProps) {
       {isLost && <PrinterSearch chosen={uri} choose={(found) => change(found.uri)} />}
       <UriField uri={uri} change={change} />
       {reportsNoCapabilities(printer) && <CapabilityFields uri={uri} change={change} />}
+      {leavesColorOpen(printer) && <ColorQuestion uri={uri} change={change} />}
     </>
   );
 }

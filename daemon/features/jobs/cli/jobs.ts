@@ -173,6 +173,7 @@ function formatJobDetails(context: Context, job: Answer<"GET /api/v1/jobs/{job}"
     ["rest.short", job.restJob],
     ["!", job.rest && restSentences(context, job.rest).join(" ")],
     ["!", job.sentence],
+    ["!", job.colorEstimated && context.say("job.color-estimated")],
     ["!", job.review && describeReview(language, job.review)],
   ]);
 }

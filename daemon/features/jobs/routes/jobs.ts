@@ -72,6 +72,15 @@ export const jobView = z
     copies: z.int().exactOptional(),
     impressions: z.int().exactOptional(),
     impressionsColor: z.int().exactOptional(),
+    colorEstimated: z
+      .literal(true)
+      .exactOptional()
+      .meta(
+        note(
+          "The box cannot draw the pages, as with PCL, so their colour is estimated for the price",
+          "le boîtier ne peut pas dessiner les pages, comme en PCL ; leur couleur est estimée pour le prix",
+        ),
+      ),
     /** Number of impressions that should have been printed; present only if fewer were. */
     expected: z.int().exactOptional(),
     sheets: z.int().exactOptional(),

@@ -104,6 +104,8 @@ export const printerView = z
     formerModel: z.string().exactOptional(),
     formats: z.array(z.string()).exactOptional(),
     color: z.boolean().exactOptional(),
+    /** The printer does not say whether it has colour, so the box converts documents to grey. */
+    colorUnknown: z.literal(true).exactOptional(),
     duplex: z.boolean().exactOptional(),
     askedAt: time.exactOptional(),
     /** The printer can staple or punch. */

@@ -26,6 +26,10 @@ export const drivers = {
   "pad.leaves-out.driver-finishing": "no finishing",
   "pad.leaves-out.driver-locked-print": "without its PIN",
   "pad.leaves-out.driver-storing": "is not stored",
+  "printer.color.question": "Does this printer print in colour?",
+  "printer.color.hint":
+    "It does not say. Until you answer, files that cannot be made grey, such as PCL, pay for their colour.",
+  "printer.color.unknown": "Not known: documents are made grey",
   "refused.document-unchangeable":
     "This document prints only as it was sent, at the printer it was made for. Send it again with other settings.",
   "refused.locked-print-lost":

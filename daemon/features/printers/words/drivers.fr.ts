@@ -27,6 +27,10 @@ export const drivers: Translation<typeof english> = {
   "pad.leaves-out.driver-finishing": "sans finition",
   "pad.leaves-out.driver-locked-print": "sans son PIN",
   "pad.leaves-out.driver-storing": "non conservé",
+  "printer.color.question": "Cette imprimante imprime-t-elle en couleur ?",
+  "printer.color.hint":
+    "Elle ne le dit pas. Sans réponse, les fichiers impossibles à passer en gris, comme le PCL, paient leur couleur.",
+  "printer.color.unknown": "Inconnu : documents passés en gris",
   "refused.document-unchangeable":
     "Ce document ne s'imprime que tel qu'il a été envoyé, sur l'imprimante prévue. Renvoyez-le avec d'autres réglages.",
   "refused.locked-print-lost":

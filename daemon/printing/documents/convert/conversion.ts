@@ -11,13 +11,20 @@ import type { Random } from "../../../runtime/random.ts";
 import { stripDriverCommands } from "../driver-files/strip-job-commands.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 import { Scratch } from "./encrypted-temp-file.ts";
-import { type GhostscriptRun, needsLandscape, planGhostscriptRuns, planStampedRuns } from "./ghostscript.ts";
+import {
+  type GhostscriptRun,
+  needsLandscape,
+  planGhostscriptRuns,
+  planStampedRuns,
+  planGrayPictures,
+} from "./ghostscript.ts";
 import { ghostscriptInputPath, runGhostscript } from "./ghostscript-run.ts";
 import { type ConversionTools, findConversionTools } from "./installed-converters.ts";
 import { repeatRasterCopies } from "./raster-copies.ts";
 import { type PclOrder, rewritePcl5 } from "./rewrite-pcl5.ts";
 import { rewritePclXl } from "./rewrite-pclxl.ts";
 import { rewriteRaster } from "./rewrite-raster.ts";
+import { hasNamedInks } from "./named-inks.ts";
 
 export interface SourceDocument {
   /** The document's MIME type; PDF if omitted. */
@@ -121,11 +128,15 @@ export function createConversion(parts: ConversionOptions): Conversion {
     order: ConversionSpec,
     { document, stamp }: SourceDocument,
     signal: AbortSignal,
+    { asGrayPictures = false } = {},
   ): AsyncGenerator<Uint8Array> {
     machine ??= parts.machine ? Promise.resolve(parts.machine) : findConversionTools();
     const { gs, sandbox } = await machine;
     if (gs === undefined) throw new Fault("engine-failed", "Ghostscript is gone", { retry: "later" });
-    const runs = [...(stamp ? planStampedRuns : planGhostscriptRuns)(order, ghostscriptInputPath)];
+    const plan = stamp ? planStampedRuns : planGhostscriptRuns;
+    const runs = asGrayPictures
+      ? planGrayPictures(order, ghostscriptInputPath, plan)
+      : [...plan(order, ghostscriptInputPath)];
     const last = runs.pop() as GhostscriptRun;
     const runPass = (each: GhostscriptRun, source: HeldDocument) =>
       runGhostscript({ gs, sandbox, clock }, each, source.file(), signal);
@@ -149,7 +160,12 @@ export function createConversion(parts: ConversionOptions): Conversion {
     signal: AbortSignal,
   ): Promise<ConvertedDocument> => {
     const { target, copies, impressions, pageRanges: _, ...renderOptions } = order;
-    if (!isRaster(target)) return writeToScratch(render(order, original, signal));
+    if (!isRaster(target)) {
+      const converted = await writeToScratch(render(order, original, signal));
+      if (!(await hasNamedInks(order, () => converted.read()))) return converted;
+      await converted.close();
+      return writeToScratch(render(order, original, signal, { asGrayPictures: true }));
+    }
     // For a job with several copies, store the raster pages only once, and repeat them while sending to the
     // printer.
     const pageEnds: number[] = [];

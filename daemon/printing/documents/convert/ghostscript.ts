@@ -26,18 +26,23 @@ const rasterArguments = (conversion: ConversionSpec): string[] => [
 /** Resolution for PCL 5 and PCL XL: 600 dpi keeps text sharp, and every printer since 1993 supports it. */
 const pclResolution = "-r600";
 
+/**
+ * Annotations are drawn into the page, because a kept one keeps its colour. Objects stay uncompressed, so that
+ * `named-inks.ts` can read them.
+ */
+const grayArguments = [
+  "-sColorConversionStrategy=Gray",
+  "-sProcessColorModel=DeviceGray",
+  "-dPreserveAnnots=false",
+  "-dWriteObjStms=false",
+];
+
 const devices: Readonly<Record<TargetFormat, (conversion: ConversionSpec) => readonly string[]>> = {
-  "application/pdf": ({ gray }) => [
-    "pdfwrite",
-    ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : []),
-  ],
+  "application/pdf": ({ gray }) => ["pdfwrite", ...(gray ? grayArguments : [])],
   "image/pwg-raster": (conversion) => ["pwgraster", ...rasterArguments(conversion)],
   "image/urf": (conversion) => ["appleraster", ...rasterArguments(conversion)],
   "application/vnd.hp-PCLXL": ({ gray }) => [gray ? "pxlmono" : "pxlcolor", pclResolution],
-  "application/postscript": ({ gray }) => [
-    "ps2write",
-    ...(gray ? ["-sColorConversionStrategy=Gray", "-sProcessColorModel=DeviceGray"] : []),
-  ],
+  "application/postscript": ({ gray }) => ["ps2write", ...(gray ? grayArguments : [])],
   "application/PCLm": (conversion) => [
     conversion.gray ? "pclm8" : "pclm",
     resolutionArgument(conversion),
@@ -157,6 +162,28 @@ export function planStampedRuns(
         }),
       ];
   return [...before, "stamp", toRun(finished)];
+}
+
+/**
+ * Lists the steps of a conversion in which each side becomes a grey picture. `plan` gives the steps that lay out
+ * the sides.
+ */
+export function planGrayPictures(
+  conversion: ConversionSpec,
+  document: string,
+  plan: typeof planStampedRuns,
+): (GhostscriptRun | "stamp")[] {
+  const { layout: _, pageRanges: __, ...finished } = conversion;
+  const sides = conversion.impressions / conversion.copies;
+  const draw = ["-sDEVICE=pdfimage8", "-r300", "-c", `<< ${countSidesProcedure} >> setpagedevice`];
+  return [
+    ...plan(
+      { ...conversion, target: "application/pdf", gray: false, copies: 1, impressions: sides },
+      document,
+    ),
+    { args: [...commonArguments, ...draw, "-f", document], sides },
+    ...planGhostscriptRuns(finished, document),
+  ];
 }
 
 const countSidesProcedure = `/EndPage { exch pop 2 ne dup { (${sideDoneMarker}\\n) print flush } if }`;

@@ -51,6 +51,9 @@ export class Pcl5Page {
   #custom: Size;
   #orientation = 0;
   #color = false;
+  /** True if a colour palette was set up since the last reset. The document can return to it at any time. */
+  #hadColor = false;
+  #hasColorMarks = false;
   /**
    * True once something is drawn on the page. Only then does a command that needs a new sheet end the page.
    */
@@ -84,6 +87,7 @@ export class Pcl5Page {
     this.#paper = this.#pages.paper;
     this.#orientation = 0;
     this.#color = false;
+    this.#hadColor = false;
     this.#lineTermination = 0;
     this.#rowHeight = defaultRowHeight;
     this.text.reset(this.#area);
@@ -97,6 +101,7 @@ export class Pcl5Page {
 
   mark(value = 1): void {
     this.#isMarked ||= value > 0;
+    this.#hasColorMarks ||= value > 0 && this.#color;
   }
 
   setPaper(number: number): void {
@@ -134,6 +139,11 @@ export class Pcl5Page {
 
   setColor(color: boolean): void {
     this.#color = color;
+    this.#hadColor ||= color;
+  }
+
+  recallPalette(): void {
+    this.#color = this.#hadColor;
   }
 
   setEndings(mode: number): void {
@@ -167,8 +177,9 @@ export class Pcl5Page {
   }
 
   #eject(): void {
-    this.#pages.add({ color: this.#color, size: this.#pages.classOf(...this.#paper) });
+    this.#pages.add({ color: this.#color || this.#hasColorMarks, size: this.#pages.classOf(...this.#paper) });
     this.#isMarked = false;
+    this.#hasColorMarks = false;
   }
 }
 
@@ -202,6 +213,13 @@ const pageCommands: Readonly<Record<string, (page: Pcl5Page, value: number) => v
   // sets the number of colour planes; a single plane means monochrome
   "*rU": (page, value) => page.setColor(value !== 1),
   "*vW": (page) => page.setColor(true), // this command configures a colour space, so assume colour
+  // Inkjets describe their raster with this command. Black alone takes 8 bytes.
+  "*gW": (page, length) => {
+    if (length > 8) page.setColor(true);
+  },
+  "*pP": (page) => page.recallPalette(),
+  "&pS": (page) => page.recallPalette(),
+  colorPen: (page) => page.setColor(true),
 };
 
 const cursorCommands: Readonly<Record<string, (text: Pcl5Text, value: number, isRelative: boolean) => void>> =

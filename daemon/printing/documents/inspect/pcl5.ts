@@ -32,6 +32,8 @@ export function createPcl5Reader(pages: PclPages): PclReader {
   return {
     take(bytes, at) {
       if (plotter !== undefined && bytes[at] !== escapeByte && !syntax.isWithin) {
+        if (plotter.picksColor(bytes[at] ?? 0))
+          macros.take({ what: "colorPen", value: 1, isRelative: false });
         if (plotter.draws(bytes[at] ?? 0)) macros.take({ what: "drawn", value: 1, isRelative: false });
         return 1;
       }
@@ -86,8 +88,17 @@ class Macros {
     if (what === "&fY") this.#id = value;
     else if (what !== "&fX") this.#page.do(what, value, isRelative);
     else if (value === 2 || value === 3) this.#call(depth + 1, value === 3);
+    else if (value === 4) this.#overlay();
     else if (depth === 0 && value === 0) this.#defining = [];
     else if (depth === 0 && (value === 6 || value === 7)) this.#macros.clear();
+  }
+
+  /** An overlay, such as a letterhead, is drawn on every page. Only its colour matters here. */
+  #overlay(): void {
+    for (const { what, value } of this.#macros.get(this.#id) ?? []) {
+      if (this.#executedSteps++ >= maxExecutedSteps) return;
+      if (what === "*vW" || what === "colorPen" || (what === "*rU" && value !== 1)) this.#page.setColor(true);
+    }
   }
 
   /** Runs the current macro. If `restoresLayout`, its layout changes last only until it ends. */
@@ -114,6 +125,12 @@ class Plotter {
   #letters = "";
   /** The terminator byte of the label text (LB) or encoded polyline (PE) being skipped. */
   #terminator: number | undefined;
+
+  /** Says whether the next byte selects a pen other than white and black (SP), or gives a pen a colour (PC). */
+  picksColor(byte: number): boolean {
+    const character = String.fromCharCode(byte);
+    return this.#letters === "SP" ? /[2-9]/.test(character) : this.#letters === "PC" && character === ",";
+  }
 
   /** Consumes one byte, and says whether it completes the name of a drawing instruction. */
   draws(byte: number): boolean {

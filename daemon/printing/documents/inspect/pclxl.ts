@@ -10,6 +10,7 @@ const real32 = 5;
 
 const attributes = {
   colorSpace: 3,
+  patternSelectId: 8,
   rgbColor: 11,
   mediaSize: 37,
   customMediaSize: 47,
@@ -18,7 +19,14 @@ const attributes = {
   simplex: 52,
   duplex: 53,
 } as const;
-const operators = { beginPage: 0x43, endPage: 0x44, beginImage: 0xb0 } as const;
+const operators = {
+  beginPage: 0x43,
+  endPage: 0x44,
+  popState: 0x60,
+  pushState: 0x61,
+  beginImage: 0xb0,
+  beginPattern: 0xb3,
+} as const;
 const oneByteAttribute = 0xf8;
 const twoByteAttribute = 0xf9;
 const data = 0xfa;
@@ -73,6 +81,9 @@ export function createPclXlReader(pages: PclPages): PclReader {
   let size: PaperSize | undefined;
   let color = false;
   let inColor = false;
+  /** True if a colour space was saved on this page, so that restoring a state may bring it back. */
+  let hasSavedColor = false;
+  let hasColorPattern = false;
   let isPageOpen = false;
 
   const readNumber = (bytes: Buffer, at: number, width: number): number =>
@@ -97,12 +108,17 @@ export function createPclXlReader(pages: PclPages): PclReader {
       endPage();
       isPageOpen = true;
       color = false;
+      hasSavedColor = false;
       size = readPaper(attributeValues) ?? size;
       const duplexMode = attributeValues.get(attributes.duplex);
       if (duplexMode !== undefined)
         pages.sides(duplexMode === 0 ? "two-sided-short-edge" : "two-sided-long-edge");
       else if (attributeValues.has(attributes.simplex)) pages.sides("one-sided");
     }
+    if (operator === operators.pushState) hasSavedColor ||= inColor;
+    if (operator === operators.popState) inColor ||= hasSavedColor;
+    if (operator === operators.beginPattern) hasColorPattern ||= inColor;
+    if (hasColorPattern && attributeValues.has(attributes.patternSelectId)) color = true;
     if (operator === operators.beginImage && inColor) color = true;
     if (operator === operators.endPage) {
       const copies = attributeValues.get(attributes.pageCopies);

@@ -47,6 +47,8 @@ export interface PrintOrder {
   /** The document's MIME type, spelled as the printer lists it. */
   readonly format: string;
   readonly ticket: Ticket;
+  /** Requests black whatever the ticket says. A printer that has no such mode still prints the job. */
+  readonly prefersBlack?: boolean;
   /** The accounting code to send; absent if the printer requires none. */
   readonly accountingCode?: AccountingCode;
   readonly bytes: number;

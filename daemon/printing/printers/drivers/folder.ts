@@ -60,6 +60,7 @@ export function createFolderPrinter(directory: string, deps: FolderDeps): Printe
         copies: maxTicketCopies,
         media,
         colorModes: ["auto", "monochrome", "color"],
+        storesFiles: true,
         numberUp: [1, 2, 4, 6, 9, 16],
         pageRanges: true,
         byFormat: {

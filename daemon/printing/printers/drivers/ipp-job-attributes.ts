@@ -16,6 +16,7 @@ import { collationKeywords, finishingNumbers, orientationNumber } from "../../..
 import { jobMediaCol, keywordOrName } from "../../../ipp-protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
 import type { PrintOrder } from "./driver-interface.ts";
+import { isStreamed } from "../../../domain/printers/format-support.ts";
 
 /**
  * Lists the features that an order needs and the printer lacks. Always empty for an original (a printer
@@ -31,13 +32,15 @@ export const missingFeatures = (
  * is) gets at most the greyscale attribute, because other attributes would override the driver's settings.
  */
 export function orderAttributes(
-  { original, ticket }: PrintOrder,
+  { original, ticket, format, prefersBlack }: PrintOrder,
   capabilities: Capabilities,
 ): readonly Attribute[] {
-  if (!original) return ticketAttributes(ticket, capabilities);
-  return original.gray && capabilities.colorModes?.includes("monochrome")
-    ? [keyword("print-color-mode", "monochrome")]
-    : [];
+  const hasBlackMode = capabilities.colorModes?.includes("monochrome");
+  // A raster's colour mode must agree with the type of its pixels.
+  const asksBlack = prefersBlack && hasBlackMode && !isStreamed(format);
+  if (!original)
+    return ticketAttributes(asksBlack ? { ...ticket, color: "monochrome" } : ticket, capabilities);
+  return original.gray && hasBlackMode ? [keyword("print-color-mode", "monochrome")] : [];
 }
 
 /**

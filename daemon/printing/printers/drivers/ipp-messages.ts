@@ -8,7 +8,11 @@ import type { JobState } from "../../../domain/jobs/job.ts";
 import { keepPlainestNames } from "../../../domain/jobs/paper-choice.ts";
 import { bareMediaName, isSizeLimit } from "../../../domain/jobs/paper-size.ts";
 import { type SeenDevice, toIdentifier } from "../../../domain/printers/device-identity.ts";
-import { type Capabilities, usualMargin } from "../../../domain/printers/printer-capabilities.ts";
+import {
+  type Capabilities,
+  usualMargin,
+  toColorSupport,
+} from "../../../domain/printers/printer-capabilities.ts";
 import {
   boolean,
   booleanOf,
@@ -290,6 +294,13 @@ const readKeywords = (from: Group | undefined, name: string, maxCount: number): 
     )
     .slice(0, maxCount);
 
+/** Says whether a printer has colour; undefined if it does not say, or contradicts itself. */
+function readColor(from: Group | undefined): boolean | undefined {
+  const isSupported = booleanOf(from, "color-supported");
+  if (!readKeywords(from, "print-color-mode-supported", maxModes).includes("color")) return isSupported;
+  return isSupported === false ? undefined : true;
+}
+
 /** Reads a printer's capabilities from its response to {@link buildCapabilitiesRequest}. */
 export function readAnnouncedCapabilities(response: Message, askedAt: number): AnnouncedCapabilities {
   const from = groupOf(response, tags.printer);
@@ -299,7 +310,7 @@ export function readAnnouncedCapabilities(response: Message, askedAt: number): A
   return {
     makeModel: readMakeModel(from),
     formats: readKeywords(from, "document-format-supported", maxKeywords),
-    color: booleanOf(from, "color-supported") ?? modes.includes("color"),
+    ...toColorSupport(readColor(from)),
     duplex,
     copies,
     media: readMedia(from),
@@ -327,7 +338,7 @@ const readMakeModel = (from: Group | undefined): string =>
 function readDevice(from: Group | undefined): SeenDevice {
   const model = defined({
     makeModel: readMakeModel(from) || undefined,
-    color: booleanOf(from, "color-supported"),
+    color: readColor(from),
   });
   if (isPrintServer(textOf(from, "cups-version"))) return model;
   return {

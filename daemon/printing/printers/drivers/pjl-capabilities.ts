@@ -2,11 +2,12 @@
 // in its URI apply.
 import { defined } from "../../../domain/defined.ts";
 import { maxTicketCopies } from "../../../domain/jobs/document.ts";
-import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
+import { type Capabilities, toColorSupport } from "../../../domain/printers/printer-capabilities.ts";
 import type { PjlEntries } from "./pjl-messages.ts";
 import { type PjlOptions, readPjlOptions, toOptionCapabilities } from "./pjl-options.ts";
 import { fromPjlPaper } from "./pjl-paper.ts";
 import { truncateToBytes } from "./printer-text.ts";
+import { hasColorByName, type PjlColor, readPjlColor, usualGrayCommand } from "./pjl-color.ts";
 
 export interface PjlAbilities {
   readonly capabilities: Capabilities;
@@ -17,6 +18,7 @@ export interface PjlAbilities {
   readonly binding: boolean;
   /** Trays, bins and other options; absent if the printer listed no variables. */
   readonly options?: PjlOptions;
+  readonly color?: PjlColor;
 }
 
 const formats: Readonly<Record<string, string>> = {
@@ -93,8 +95,8 @@ export function readPjlAbilities(
     };
     return { ...fallback, capabilities: { ...fallback.capabilities, ...reported }, languages };
   }
-  const modes = variables.get("RENDERMODE")?.options.map((mode) => mode.toUpperCase()) ?? [];
-  const color = modes.includes("COLOR") || (modes.length === 0 && /colou?r/i.test(model));
+  const color = readPjlColor(variables);
+  const grayCommands = color.grayCommands.filter((command) => command !== usualGrayCommand);
   // PCL 5 documents set their own page copies, so only QTY has any effect on them.
   const isPcl5Only = languages.size === 1 && languages.has("application/vnd.hp-PCL");
   const mediaDefault = fromPjlPaper(variables.get("PAPER")?.value ?? "");
@@ -107,12 +109,13 @@ export function readPjlAbilities(
     capabilities: {
       makeModel,
       formats: listsLanguages ? [...languages.keys()] : fallback.capabilities.formats,
-      color,
+      ...toColorSupport(color.hasColor ?? hasColorByName(makeModel)),
       duplex: variables.get("DUPLEX")?.options.some((option) => option.toUpperCase() === "ON") ?? false,
       copies: quantity === undefined ? 1 : parseMaxCopies(variables.get(quantity)?.options[1]),
       media: listMedia(config, variables),
       ...defined({ mediaDefault }),
-      ...(color && modes.includes("GRAYSCALE") ? { colorModes: ["auto", "monochrome", "color"] } : {}),
+      ...(grayCommands.length > 0 ? { grayCommands } : {}),
+      ...(color.rendersGray ? { colorModes: ["auto", "monochrome", "color"] } : {}),
       ...toOptionCapabilities(options),
       ...(quantity
         ? { collations: quantities.map((name) => (name === "QTY" ? "collated" : "uncollated")) }
@@ -121,6 +124,7 @@ export function readPjlAbilities(
     },
     languages,
     options,
+    color,
     binding: variables.has("BINDING"),
     ...defined({ quantity }),
   };

@@ -6,6 +6,7 @@ import { pjlCodeCommands } from "./accounting-code.ts";
 import type { PjlAbilities } from "./pjl-capabilities.ts";
 import { buildOptionCommands } from "./pjl-options.ts";
 import { toPjlPaper } from "./pjl-paper.ts";
+import { usualGrayCommand } from "./pjl-color.ts";
 
 /** Universal Exit Language: ends whatever the printer was interpreting and returns it to PJL. */
 export const uel = "\x1b%-12345X";
@@ -54,6 +55,7 @@ export interface PjlJob {
   readonly title: string;
   readonly user: string;
   readonly ticket: Ticket;
+  readonly prefersBlack?: boolean;
   readonly format: string;
   readonly accountingCode?: AccountingCode;
 }
@@ -63,7 +65,7 @@ export interface PjlJob {
  * the printer's defaults.
  */
 export function buildJobHeader(
-  { token, title, user, ticket, format, accountingCode }: PjlJob,
+  { token, title, user, ticket, format, accountingCode, prefersBlack }: PjlJob,
   abilities: PjlAbilities,
 ): string {
   const { capabilities, languages, binding, options } = abilities;
@@ -81,14 +83,18 @@ export function buildJobHeader(
       twoSided &&
       binding &&
       `SET BINDING=${ticket.sides === "two-sided-short-edge" ? "SHORTEDGE" : "LONGEDGE"}`,
-    capabilities.colorModes?.includes("monochrome") &&
-      `SET RENDERMODE=${ticket.color === "monochrome" ? "GRAYSCALE" : "COLOR"}`,
+    ...colorCommands(prefersBlack || ticket.color === "monochrome", abilities),
     paper && `SET PAPER=${paper}`,
     ...(options ? buildOptionCommands(ticket, options) : []),
     // Without ENTER LANGUAGE the printer auto-detects, which is the only option if it listed no languages.
     language && `ENTER LANGUAGE=${language}`,
   ];
   return wrapCommands(...(lines.filter((line) => typeof line === "string" && line !== "") as string[]));
+}
+
+function colorCommands(isBlack: boolean, { capabilities, color }: PjlAbilities): readonly string[] {
+  if (!isBlack) return color?.colorCommands ?? [];
+  return capabilities.colorUnknown ? [usualGrayCommand] : (color?.grayCommands ?? []);
 }
 
 /** QTY repeats the whole document and COPIES each page. A printer with both multiplies them. */

@@ -20,6 +20,7 @@ import type { PrinterAddress } from "./raw-connection.ts";
 import { isSimulatedQuery, type SimulatedPrinters, simulatedScheme } from "./simulated.ts";
 import { isCapabilityQuery } from "./uri-capabilities.ts";
 import { createUsbPrinter, isUsbPath, isUsbQuery, type UsbPlaces } from "./usb.ts";
+import { withColorAnswer } from "./color-answer.ts";
 
 export interface DeviceDeps {
   readonly clock: Clock;
@@ -202,7 +203,7 @@ export function openPrinter(uri: string, deps: DeviceDeps): PrinterDevice | Refu
     (isDecodable(parsed.pathname) ? deps.guard?.refuses(addressOf(parsed), isRawProtocol(parsed)) : "path");
   if (detail !== undefined) return refuseUri(detail);
   const owner = owningBoxOf(parsed);
-  if (owner === undefined) return withSnmp(scheme.open(parsed, deps), parsed, deps);
+  if (owner === undefined) return withSnmp(withStatedColor(scheme.open(parsed, deps), parsed), parsed, deps);
   parsed.search = "";
   return owner === deps.box
     ? scheme.open(parsed, deps)
@@ -213,6 +214,12 @@ export function openPrinter(uri: string, deps: DeviceDeps): PrinterDevice | Refu
         recall: rejectAsElsewhere,
       };
 }
+
+/** Applies `color=yes` or `color=no` in the address of a printer that does not say whether it has colour. */
+const withStatedColor = (device: PrinterDevice, { searchParams }: URL): PrinterDevice =>
+  searchParams.has("color")
+    ? withColorAnswer(device, async () => searchParams.get("color") !== "no")
+    : device;
 
 /**
  * Adds SNMP monitoring to a network printer. Among the printing protocols, only IPP reports why a printer has

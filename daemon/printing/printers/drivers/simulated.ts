@@ -101,7 +101,10 @@ export function createSimulatedPrinters(clock: Clock): SimulatedPrinters {
 
 const directoryOf = (uri: URL): string => path.resolve(decodeURIComponent(uri.pathname));
 
-function applyUriFeatures(capabilities: Capabilities, query: URLSearchParams): Capabilities {
+function applyUriFeatures(
+  { storesFiles: _, ...capabilities }: Capabilities,
+  query: URLSearchParams,
+): Capabilities {
   const hasFeature = (ability: string): boolean => query.get(ability) !== "no";
   return {
     ...capabilities,

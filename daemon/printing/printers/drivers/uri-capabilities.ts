@@ -4,12 +4,12 @@
 import type { Capabilities } from "../../../domain/printers/printer-capabilities.ts";
 import { formatOfPjlLanguage } from "./pjl-capabilities.ts";
 
-/** Says whether a query holds only a known language in `takes`, `color=no` or `duplex=no`. */
+/** Says whether a query holds only a known language in `takes`, `color=yes`, `color=no` or `duplex=no`. */
 export const isCapabilityQuery = (query: URLSearchParams): boolean =>
   [...query].every(([name, value]) =>
     name === "takes"
       ? value === "RAW" || formatOfPjlLanguage(value) !== undefined
-      : /^(?:color|duplex)$/.test(name) && value === "no",
+      : ["color=yes", "color=no", "duplex=no"].includes(`${name}=${value}`),
   );
 
 /**

@@ -2,6 +2,8 @@
 // 400;CMD:PJL,PCL,PDF;`. Pure.
 import { defaultPjlAbilities, formatOfPjlLanguage, type PjlAbilities } from "./pjl-capabilities.ts";
 import { toPrintableLine, truncateToBytes } from "./printer-text.ts";
+import { toColorSupport } from "../../../domain/printers/printer-capabilities.ts";
+import { hasColorByName } from "./pjl-color.ts";
 
 export interface DeviceId {
   /** The make and model, for display; may be empty. */
@@ -67,7 +69,10 @@ export const needsDriver = (id: DeviceId): boolean =>
 export function abilitiesFromDeviceId(id: DeviceId): PjlAbilities {
   const formats = formatsOf(id);
   const { capabilities } = defaultPjlAbilities;
-  const color = /colou?r/i.test(id.model);
-  const derived = { makeModel: id.model, ...(formats.length > 0 ? { formats, color, duplex: false } : {}) };
+  const color = toColorSupport(hasColorByName(id.model));
+  const derived = {
+    makeModel: id.model,
+    ...(formats.length > 0 ? { formats, ...color, duplex: false } : {}),
+  };
   return { ...defaultPjlAbilities, capabilities: { ...capabilities, ...derived } };
 }

@@ -26,9 +26,10 @@ export const isUsbPath = (text: string): boolean => usbPathPattern.test(text);
  * Device numbers can change at boot and differ between boxes, so a printer with a serial number is identified
  * by that.
  */
-const serialQueryPattern = /^\?serial=([\w.-]{1,64})$/;
-/** Says whether a query is empty or names only a serial number. */
-export const isUsbQuery = (text: string): boolean => text === "" || serialQueryPattern.test(text);
+const serialQueryPattern = /^\?serial=([\w.-]{1,64})(?:&color=(?:yes|no))?$/;
+/** Says whether a query is empty or names only a serial number and whether the printer has colour. */
+export const isUsbQuery = (text: string): boolean =>
+  /^(?:\?color=(?:yes|no))?$/.test(text) || serialQueryPattern.test(text);
 
 /**
  * Reads a sysfs attribute; undefined if it is missing or empty. The kernel cached it when the printer was

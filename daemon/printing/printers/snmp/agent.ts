@@ -14,6 +14,7 @@ import {
   type SnmpComplement,
   type SnmpCondition,
   type SnmpMoment,
+  readInks,
 } from "./reader.ts";
 import { SnmpSession } from "./session.ts";
 import type { SnmpUser } from "./user.ts";
@@ -74,6 +75,11 @@ export class SnmpAgent {
   /** Asks only an agent that has answered before, so that nobody waits for a printer without one. */
   async identity(signal: AbortSignal): Promise<DeviceIdentity | undefined> {
     return this.#hasResponded ? this.#query(readSnmpIdentity, statusTimeoutMs, signal) : undefined;
+  }
+
+  /** Says whether the printer has colour; undefined if the agent does not tell. */
+  async hasColor(signal: AbortSignal): Promise<boolean | undefined> {
+    return (await this.#query(readInks, statusTimeoutMs, signal))?.hasColor;
   }
 
   count(signal: AbortSignal): Promise<LifeCount | undefined> {

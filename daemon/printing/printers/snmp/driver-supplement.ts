@@ -10,6 +10,7 @@ import { type AgentDeps, SnmpAgent } from "./agent.ts";
 import { ForeignPageDetector } from "./foreign-pages.ts";
 import { isCounted, LifeCountEvidence } from "./page-evidence.ts";
 import type { SnmpCondition } from "./reader.ts";
+import { withColorAnswer } from "../drivers/color-answer.ts";
 
 export interface SnmpCompanion {
   readonly host: string;
@@ -49,7 +50,7 @@ export function withSnmpAgent(
     const identity = identityOf(seen) ?? identityOf(await tracker.agent.identity(signal));
     return identity ? { ...seen, ...identity } : seen;
   };
-  return {
+  const supplemented: PrinterDevice = {
     identify: async (signal) => supplementDevice(await device.identify?.(signal), signal),
     async capabilities(signal) {
       const capabilities = await device.capabilities(signal);
@@ -71,6 +72,7 @@ export function withSnmpAgent(
     print: (order, watcher) => tracker.print(order, watcher),
     recall: (reference, handle, watcher) => device.recall(reference, handle, watcher),
   };
+  return withColorAnswer(supplemented, (signal) => tracker.agent.hasColor(signal));
 }
 
 function mergeCondition(

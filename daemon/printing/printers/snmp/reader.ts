@@ -137,20 +137,35 @@ export async function readInventory(line: SnmpConnection): Promise<SnmpInventory
   const count = await readCounters(line);
   const [serial] = [...(await line.rows(mibColumns.serial, 1)).values()].flat();
   const state = readState(await line.rows(mibColumns.state, maxDeviceRows));
-  const inks = [...(await line.rows(mibColumns.inks, maxMarkers)).values()].flat();
-  const supplies = await line.rows(mibColumns.supplies, maxSupplies);
-  const colorants = await line.rows(mibColumns.colorants, maxColorants);
-  // An HP ENVY 6000 tells one colorant, and lists a three-colour cartridge.
-  const hasColor = namesColor(supplies) || namesColor(colorants);
+  const { supplies, hasColor } = await readInks(line);
   return {
     ...defined({
       count,
       serial: decodeText(serial, 64).trim() || undefined,
       model: state?.model || undefined,
     }),
-    supplies: await withBrotherLevels(line, readSupplies(supplies, colorants)),
-    isBlackOnly: inks.length === 1 && inks[0] === 1 && !hasColor,
+    supplies: await withBrotherLevels(line, supplies),
+    isBlackOnly: hasColor === false,
   };
+}
+
+export interface Inks {
+  readonly supplies: readonly Supply[];
+  /** Undefined if the agent does not tell, or contradicts itself. */
+  readonly hasColor: boolean | undefined;
+}
+
+/** Reads a printer's supplies, and whether it has colour. */
+export async function readInks(line: SnmpConnection): Promise<Inks> {
+  const inks = [...(await line.rows(mibColumns.inks, maxMarkers)).values()].flat();
+  const rows = await line.rows(mibColumns.supplies, maxSupplies);
+  const colorants = await line.rows(mibColumns.colorants, maxColorants);
+  const supplies = readSupplies(rows, colorants);
+  const isColorNamed = namesColor(rows) || namesColor(colorants);
+  // An HP ENVY 6000 tells one colorant, and lists a three-colour cartridge.
+  if (inks.length === 1 && inks[0] === 1) return { supplies, hasColor: isColorNamed ? undefined : false };
+  const hasSeveral = inks.some((count) => typeof count === "number" && count >= 3);
+  return { supplies, hasColor: isColorNamed || hasSeveral || undefined };
 }
 
 async function withBrotherLevels(

@@ -33,6 +33,7 @@ import type { KeyReader, TimedReader, View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
+import { mayPrintColor } from "../../../domain/printers/printer-capabilities.ts";
 
 export interface RuleCommands {
   /** Replaces all print rules, in order. Earlier versions are kept so that they can be restored. */
@@ -132,7 +133,9 @@ function checkPrintRights(
   if (refused) return refused;
   if (quote.impressionsColor > 0) return check("print-color", binding);
   // A file that the box cannot read may hold colour.
-  return isUncounted && printer.capabilities?.color ? check("print-color", "never") : undefined;
+  return isUncounted && printer.capabilities && mayPrintColor(printer.capabilities)
+    ? check("print-color", "never")
+    : undefined;
 }
 
 /** Summarises the rules' effect for display with the price. */

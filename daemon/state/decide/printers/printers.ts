@@ -24,6 +24,7 @@ import {
   deviceIdentitiesFrom,
   hasLevel,
   userProfilesFrom,
+  statedColorFrom,
 } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
@@ -110,6 +111,8 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
     ) &&
     !hasLevel(view, userProfilesFrom)
   )
+    return refuse("upgrade-under-way");
+  if (/[?&]color=yes|^usb:.*[?&]color=/.test(command.uri) && !hasLevel(view, statedColorFrom))
     return refuse("upgrade-under-way");
   if (typeof command.accounting === "object" && !hasLevel(view, accountingCodesFrom))
     return refuse("upgrade-under-way");

@@ -277,3 +277,28 @@ test("an image is converted to PDF without Ghostscript, keeping its copies and d
     lacks: ["document-format", "page-ranges"],
   });
 });
+
+test("at a printer that may have colour, a colour page is made grey or charged as colour", () => {
+  const formats = ["application/pdf", "image/jpeg", "application/vnd.hp-PCL"] as const;
+  const unknown: Capabilities = { ...all, formats, color: false, colorUnknown: true, colorModes: [] };
+  const outcomes = (ticket: Ticket, engines: readonly ConversionEngine[], letters = "aA") =>
+    formats.map((format) => {
+      const plan = planPrint(ticket, pages(letters), format, unknown, engines);
+      if ("lacks" in plan) return "refused";
+      return plan.ticket.color !== "monochrome" ? "colour" : plan.making?.gray ? "made grey" : "black";
+    });
+  const engines = ["rasters", "ghostscript"] as const;
+  assert.deepEqual(outcomes(plainTicket, engines), ["made grey", "made grey", "colour"]);
+  assert.deepEqual(outcomes(plainTicket, []), ["colour", "colour", "colour"]);
+  assert.deepEqual(outcomes({ ...plainTicket, color: "monochrome" }, engines), [
+    "made grey",
+    "made grey",
+    "refused",
+  ]);
+  assert.deepEqual(outcomes(plainTicket, engines, "aa"), ["black", "black", "black"]);
+});
+
+test("a folder and a print server get a grey document, not only the request for one", () => {
+  for (const kind of [{ storesFiles: true }, { passesOn: true }] as const)
+    assert.equal(planConversion({ color: "monochrome" }, { ...all, ...kind }).making.isStrictlyGray, true);
+});

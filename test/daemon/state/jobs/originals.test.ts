@@ -169,12 +169,23 @@ test("a vendor driver's output goes unchanged to its own printer, and for others
 
 test("a vendor driver's output is priced as greyscale only if the box can enforce greyscale", () => {
   const gray = { ...buildDocumentFacts(1, 2), driver: { gray: true, options: ["tray"] } } as const;
-  const way = (tied: Partial<QueueDriver>) => {
+  const way = (tied: Partial<QueueDriver>, reported: Partial<Capabilities> = {}) => {
     const world = createWithQueue({ driver: { ...driver, ...tied } });
+    world.must({
+      name: "report-printer",
+      by: byBox,
+      printer: hall,
+      capabilities: { ...capabilities, ...reported },
+    });
     return wayOf(world, send(world, gray, tied.language));
   };
   assert.deepEqual(way({ colors: "color-or-gray" }), [{ times: 1, gray: true }, 1_500]);
-  assert.deepEqual(way({ colors: "black" }), [{ times: 1 }, 1_500]);
+  assert.deepEqual(way({ colors: "black" }, { color: false }), [{ times: 1 }, 1_500]);
+  assert.deepEqual(way({ colors: "black" }), [["tray"], 1_500]);
+  const unknown = { color: false, colorUnknown: true } as const;
+  assert.deepEqual(way({ colors: "black" }, unknown), [{ times: 1, gray: true }, 1_500]);
+  assert.deepEqual(way({}, unknown), [["tray"], 1_500]);
+  assert.deepEqual(way({ language: pcl }, unknown), [{ times: 1 }, 4_500]);
   assert.deepEqual(way({ colors: "color" }), [["tray"], 1_500]);
   assert.deepEqual(way({ colors: "color", language: pcl }), [{ times: 1 }, 4_500]);
 });

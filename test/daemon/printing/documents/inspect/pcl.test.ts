@@ -223,3 +223,14 @@ test("the PCL page counter returns a result for arbitrary bytes", () => {
     ),
   );
 });
+
+test("colour counts after a return to black, and in a recalled palette, an overlay or a plotter's pen", () => {
+  for (const [commands, expected] of [
+    ["\x1b*r3Ured\x1b*r1U\fblack\f", "Aa x1"],
+    ["\x1b*r3U\x1b*p0P\x1b*r1Ublack\f\x1b*p1Pred\f", "aA x1"],
+    ["\x1b&f1y0X\x1b*r3Ulogo\x1b&f1X\x1b&f4Xone\ftwo\f", "AA x1"],
+    ["\x1b%0BIN;SP2;PD90,90;\x1b%0A\f", "A x1"],
+    ["\x1b%0BIN;SP1;PD90,90;\x1b%0A\f", "a x1"],
+  ])
+    assert.equal(summarize(`\x1bE${commands}`), expected, JSON.stringify(commands));
+});

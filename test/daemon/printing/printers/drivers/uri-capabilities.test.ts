@@ -8,9 +8,9 @@ import {
 import { defaultCapabilities } from "../../../../../daemon/domain/printers/printer-capabilities.ts";
 
 test("an address may name a known language and deny colour or duplex, and nothing else", () => {
-  for (const query of ["", "takes=RAW", "takes=PCL&color=no&duplex=no"])
+  for (const query of ["", "takes=RAW", "color=yes", "takes=PCL&color=no&duplex=no"])
     assert.equal(isCapabilityQuery(new URLSearchParams(query)), true, query);
-  for (const query of ["takes=WORD", "takes=PCL&color=yes", "staple=no"])
+  for (const query of ["takes=WORD", "takes=PCL&color=maybe", "staple=no"])
     assert.equal(isCapabilityQuery(new URLSearchParams(query)), false, query);
 });
 

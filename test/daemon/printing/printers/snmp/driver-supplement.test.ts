@@ -22,8 +22,12 @@ async function agentOf(t: TestContext, printer: FakePrinterMib) {
     random: systemRandom,
     access: { community: "public", port: agent.port },
   };
-  const beside = (fromDriver: PrinterStatus, reportsState = false): PrinterDevice => {
-    const able = { makeModel: "", duplex: true } as Capabilities;
+  const beside = (
+    fromDriver: PrinterStatus,
+    reportsState = false,
+    more: Partial<Capabilities> = {},
+  ): PrinterDevice => {
+    const able = { makeModel: "", duplex: true, ...more } as Capabilities;
     const driver = {
       status: async () => fromDriver,
       capabilities: async () => able,
@@ -192,4 +196,11 @@ test("Brother toner levels come from its private MIB when IPP reports none", {
     undefined,
     undefined,
   ]);
+});
+
+test("a three-colour cartridge shows that a printer has colour", { skip }, async (t) => {
+  const { beside } = await agentOf(t, { supplies: [{ name: "tri-color ink cartridge", level: 50 }] });
+  const device = beside(idle, false, { color: false, colorUnknown: true });
+  const { color, colorUnknown } = await device.capabilities(t.signal);
+  assert.deepEqual([color, colorUnknown], [true, undefined]);
 });
