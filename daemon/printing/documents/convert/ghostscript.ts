@@ -173,7 +173,7 @@ export function planGrayPictures(
   document: string,
   plan: typeof planStampedRuns,
 ): (GhostscriptRun | "stamp")[] {
-  const { layout: _, pageRanges: __, ...finished } = conversion;
+  const { layout: _, pageRanges: __, zoom: _zoom, ...finished } = conversion;
   const sides = conversion.impressions / conversion.copies;
   const draw = ["-sDEVICE=pdfimage8", "-r300", "-c", `<< ${countSidesProcedure} >> setpagedevice`];
   return [
