@@ -4,14 +4,15 @@ import { readFile } from "node:fs/promises";
 import type { Lines, Say } from "./context.ts";
 import { usageError } from "./usage-error.ts";
 
-/** Formats the columns that an import ignored and the rows that it refused. */
-export const formatSkippedInput = (
-  say: Say,
-  rows: readonly { row: number; why: string }[],
-  ignored: readonly string[] = [],
-): Lines => [
-  ignored.length > 0 && say("import.ignored", { columns: ignored.join(", ") }),
-  rows.map(({ row, why }) => `${say("import.row", { row })} · ${why}`),
+interface SkippedInput {
+  readonly unused: readonly string[];
+  readonly refused: readonly { row: number; why: string }[];
+}
+
+/** Formats what an import did not use, and the rows that it refused. */
+export const formatSkippedInput = (say: Say, { unused, refused }: SkippedInput): Lines => [
+  unused,
+  refused.map(({ row, why }) => `${say("import.row", { row })} · ${why}`),
 ];
 
 /** Reads a file named on the command line; one that cannot be read is a usage error. */

@@ -33,7 +33,7 @@ test("a pasted or dropped user list is previewed before import, and one click un
   await picture("admin-import-paste");
   await page.getByRole("button", { name: "Lire la liste" }).click();
   await page.getByText("2 personnes à ajouter").waitFor();
-  await page.getByText("Excel a raccourci ce numéro de carte").waitFor();
+  await page.getByText("Excel a raccourci ce numéro").waitFor();
   assert.equal(await page.getByRole("combobox", { name: "Badge" }).inputValue(), "Carte");
   await picture("admin-import-preview");
   await accessible();

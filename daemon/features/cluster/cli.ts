@@ -1,4 +1,5 @@
 // Commands `cluster`: the boxes that share one ledger.
+import { flattenLines } from "../../cli/context.ts";
 import {
   amount,
   type Answer,
@@ -9,6 +10,7 @@ import {
   text,
   upload,
 } from "../../cli/declare.ts";
+import { formatSkippedInput } from "../../cli/list-files.ts";
 import { removalVerbs } from "./cli/removal.ts";
 import { formatClusterStatus, statusAfterRestart } from "./cli/status.ts";
 
@@ -17,7 +19,8 @@ const invitationVerbs = [
   command("invite <file>", {
     options: { file: upload() },
     route: "POST /api/v1/cluster/invitations",
-    show({ say, date, table, io }, { boxes, until }) {
+    show({ say, date, table, io }, { boxes, until, ...skipped }) {
+      for (const line of flattenLines(formatSkippedInput(say, skipped))) io.stderr.write(`${line}\n`);
       io.stderr.write(`${say("boxes.invite.made", { n: boxes.length, until: date(until) })}\n`);
       return table(boxes, [
         ["admin.name", "name"],

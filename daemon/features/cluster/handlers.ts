@@ -3,9 +3,11 @@ import type { Core } from "../../core.ts";
 import { mayTakeOver } from "../../domain/boxes/cluster-view.ts";
 import { defined } from "../../domain/defined.ts";
 import type { HeldPayment } from "../../domain/money/held-payment.ts";
-import { badInput, isRefusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { describeRefusedRows, describeUnused, refuseUnusableList } from "../../http/refused-rows.ts";
+import { openList } from "../../runtime/sheets/sheet-reader.ts";
+import { findUnused } from "../../runtime/sheets/unused.ts";
 import { say } from "../../words/index.ts";
 import { listInvitations, parseInvitedBoxes } from "./invitation-list.ts";
 import type { routes } from "./routes.ts";
@@ -86,16 +88,18 @@ export const handlers: Handlers<typeof routes, ClusterContext> = {
     boxes: listInvitations(cluster),
   }),
 
-  "POST /api/v1/cluster/invitations": async ({ cluster, clock }, { document, by }) => {
-    const rows = await readSheetInWorker(document, clock);
-    if (typeof rows === "string") return badInput("file", `list-${rows}`);
-    const boxes = parseInvitedBoxes(rows.map(({ cells }) => cells));
-    if (boxes.length === 0) return badInput("file", "list-empty");
+  "POST /api/v1/cluster/invitations": async ({ cluster, clock }, { document, by, language }) => {
+    const sheet = await openList(document, clock);
+    if (isRefusal(sheet)) return sheet;
+    const { table, boxes, refused } = await finishInTurns(parseInvitedBoxes(sheet.rows));
+    if (boxes.length === 0) return refuseUnusableList(language, refused, "list-empty");
     const invitation = await cluster.invite(boxes, by);
     if (isRefusal(invitation)) return invitation;
     return {
       until: invitation.until,
       boxes: boxes.map((box, at) => ({ ...box, token: invitation.tokens[at] ?? "" })),
+      refused: describeRefusedRows(language, "import.why", refused),
+      ...describeUnused(language, findUnused(sheet, [table])),
     };
   },
 

@@ -5,23 +5,48 @@ import type { InvitedBox } from "../../domain/boxes/join-token.ts";
 import { defined } from "../../domain/defined.ts";
 import { isName } from "../../domain/ids.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";
+import { findFieldOf, isTotalLabel, normalizeHeader } from "../../runtime/sheets/cells.ts";
+import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+import {
+  buildImportTable,
+  cellsOfField,
+  type FieldRules,
+  findHeaderRow,
+  parseTableRows,
+  type RefusedCell,
+} from "../../runtime/sheets/table.ts";
 
-const headerWords: ReadonlySet<string> = new Set(["name", "nom", "box", "boîtier", "boitier"]);
+type BoxField = "name" | "place";
+
+const headersByField: Readonly<Record<BoxField, string>> = {
+  name: "name nom box boitier boxname nomduboitier",
+  place: "place location lieu emplacement",
+};
 const maxPlaceLength = 100;
+const rules: FieldRules<BoxField> = {
+  identifying: { name: "name" },
+  isCut: (field, cell) => field === "place" && cell.length > maxPlaceLength,
+};
 
 /**
- * Reads a box's name and place from each spreadsheet row, skipping a header row. Names are converted for use
- * in addresses: "Salle des profs" becomes salle-des-profs.
+ * Reads a box's name and place from each row. Unless headers say otherwise, they are the first two columns. Names
+ * are converted for use in addresses: "Salle des profs" becomes salle-des-profs.
  */
-export function parseInvitedBoxes(rows: readonly (readonly string[])[]): InvitedBox[] {
-  const hasHead = headerWords.has((rows[0]?.[0] ?? "").toLowerCase());
-  return rows.slice(hasHead ? 1 : 0).flatMap(([name = "", place = ""]) => {
-    if (name === "") return [];
-    const validName = isName(name) ? name : suggestUnusedName(name, new Set());
-    return [
-      { name: validName, ...defined({ place: place === "" ? undefined : place.slice(0, maxPlaceLength) }) },
-    ];
-  });
+export function* parseInvitedBoxes(rows: readonly SheetRow[]) {
+  const fieldOf = (head: string): BoxField | undefined => findFieldOf(headersByField, normalizeHeader(head));
+  const headAt = fieldOf(rows[0]?.cells[0] ?? "") === "name" ? 0 : findHeaderRow(rows, fieldOf, () => false);
+  const fields = rows[headAt]?.cells.map(fieldOf) ?? ["name"];
+  if (!fields.includes("place")) fields[1] ??= "place";
+  const table = buildImportTable(rows, { rules, headAt, fields });
+  const parseRow = (each: SheetRow): InvitedBox | RefusedCell => {
+    const [name] = cellsOfField(table, each, "name");
+    if (name === undefined) return { row: each.row, why: "unnamed", what: "" };
+    if (isTotalLabel(name)) return { row: each.row, why: "total", what: "" };
+    const place = cellsOfField(table, each, "place")[0]?.slice(0, maxPlaceLength);
+    return { name: isName(name) ? name : suggestUnusedName(name, new Set()), ...defined({ place }) };
+  };
+  const { items: boxes, refused } = yield* parseTableRows(table, parseRow, ({ name }: InvitedBox) => name);
+  return { table, boxes, refused };
 }
 
 /** Lists the open invitations by the name of the box. */

@@ -11,7 +11,7 @@ import {
   text,
   usageError,
 } from "../../cli/declare.ts";
-import { readFileArgument } from "../../cli/list-files.ts";
+import { formatSkippedInput, readFileArgument } from "../../cli/list-files.ts";
 import { findNamedBox } from "../../domain/boxes/box-names.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import {
@@ -86,13 +86,13 @@ export const copierCommands = noun("copier", [
       }
       const request = { params, query: { reset }, document: await readFileArgument(file) };
       const value = await client.call("POST /api/v1/copiers/{copier}/codes", request);
-      const { repeat, pages, unknown, unreadColumns, unreadCodes } = value;
+      const { repeat, pages, unknown, unreadColumns } = value;
       const lines = [
         repeat ? say("admin.copier.codes.repeat") : say("admin.copier.codes.done", { n: pages }),
         unknown.length > 0 &&
           say("admin.copier.codes.unknown", { n: unknown.length, codes: unknown.join(", ") }),
         unreadColumns && say("admin.copier.codes.unreadColumns", { list: unreadColumns.join(", ") }),
-        unreadCodes && say("admin.copier.codes.unreadCodes", { list: unreadCodes.join(", ") }),
+        formatSkippedInput(say, value),
       ];
       return { value, lines };
     },

@@ -3,9 +3,9 @@
 import type { Copier } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierName } from "../../domain/ids.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { openList } from "../../runtime/sheets/sheet-reader.ts";
 import { say } from "../../words/index.ts";
 import { exportCodes } from "./codes/code-list.ts";
 import { importCounters } from "./codes/counter-import.ts";
@@ -80,15 +80,11 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
       };
     }),
 
-  "POST /api/v1/copiers/{copier}/codes": (context, { params, query, document, by }) =>
+  "POST /api/v1/copiers/{copier}/codes": (context, { params, query, document, by, language }) =>
     withLocalCopier(context, params.copier, async (copier, point) => {
-      const rows = await readSheetInWorker(document, context.clock);
-      if (typeof rows === "string") return badInput("file", `list-${rows}`);
-      return importCounters(context, copier, point, {
-        rows: rows.map(({ cells }) => cells),
-        reset: query.reset,
-        by,
-      });
+      const sheet = await openList(document, context.clock);
+      if (isRefusal(sheet)) return sheet;
+      return importCounters(context, copier, point, { sheet, language, reset: query.reset, by });
     }),
 
   "GET /api/v1/copiers/{copier}/panel": (context, { params, language }) => {

@@ -12,6 +12,7 @@ import {
 } from "../../domain/printers/copier.ts";
 import { type BoxId, type CopierName, namePattern } from "../../domain/ids.ts";
 import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
+import { refusedRow, unusedFields } from "../../http/schemas/list-files.ts";
 import {
   done,
   priceName,
@@ -267,6 +268,8 @@ export const routes = defineRoutes("printers", {
       people: z.int(),
       pages: z.int(),
       unknown: z.array(z.string()),
+      refused: z.array(refusedRow),
+      ...unusedFields,
       /** Column headings that were not recognised, and codes whose row has no numbers. Neither is charged. */
       unreadColumns: z.array(z.string()).readonly().exactOptional(),
       unreadCodes: z.array(z.string()).readonly().exactOptional(),

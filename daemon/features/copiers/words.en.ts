@@ -169,7 +169,6 @@ export const copiers = {
   "admin.copier.ignore-scans": "Ignore its scan counter",
   "admin.copier.ignore-scans.hint": "For models that count copies as scans too.",
   "admin.copier.codes.unreadColumns": "Columns not understood, and not charged: {list}",
-  "admin.copier.codes.unreadCodes": "Rows without readable numbers, not charged: {list}",
   "admin.copier.removed": "Copier “{name}” removed.",
   "copier.wiring.one-line": "One line, black",
   "copier.wiring.two-lines": "Two lines, black and colour",

@@ -178,7 +178,6 @@ export const copiers: Translation<typeof english> = {
   "admin.copier.ignore-scans": "Ignorer son compteur de numérisations",
   "admin.copier.ignore-scans.hint": "Pour les modèles qui y comptent aussi les copies.",
   "admin.copier.codes.unreadColumns": "Colonnes non comprises, donc non débitées : {list}",
-  "admin.copier.codes.unreadCodes": "Lignes aux nombres illisibles, non débitées : {list}",
   "admin.copier.removed": "Copieur « {name} » retiré.",
   "copier.wiring.one-line": "Une ligne, noir",
   "copier.wiring.two-lines": "Deux lignes, noir et couleur",

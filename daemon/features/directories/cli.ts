@@ -72,7 +72,7 @@ async function preview({ client, say }: Context, name: string): Promise<Output> 
   if (problem) return { value, lines: problem.sentence, code: 1 };
   const lines = [
     say("cli.source.would", { added: added.n, changed: changed.n, left: left.n }),
-    value.unreadSheets,
+    value.unused,
     ...added.names.map((each) => `+ ${each}`),
     ...left.names.map((each) => `- ${each}`),
     ...refused.map(({ row, why }) => `${row} · ${why}`),
@@ -101,7 +101,7 @@ async function waitForRun(context: Context, source: SourceView): Promise<Output>
     const lines = [
       say("cli.source.done", { read, added, changed, left }),
       awaits !== undefined && say("cli.source.awaits", { n: awaits, name: source.name }),
-      run.unreadSheets,
+      run.unused,
       ...rows,
     ];
     return { value, lines };

@@ -20,7 +20,7 @@ export interface DirectoriesService extends Pick<NetworkService, "certificates" 
     | "dueGifts"
     | "progress"
     | "problems"
-    | "sheets"
+    | "unused"
   >;
 }
 

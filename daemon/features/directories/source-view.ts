@@ -3,13 +3,14 @@
 
 import { defined } from "../../domain/defined.ts";
 import type { Source, SourceRun } from "../../domain/people/user-source.ts";
+import { describeOtherSheets, describeUnused } from "../../http/refused-rows.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
+import type { UnusedParts } from "../../runtime/sheets/unused.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { SourceProblemView, SourceView, sourceRoutes } from "./routes/sources.ts";
 import { buildScimView } from "./scim/scim-setup.ts";
 import type { DirectoriesContext } from "./service.ts";
 import { cloudOptions } from "./sources/clouds/cloud-settings.ts";
-import type { SheetChoice } from "./sources/ldap-reader.ts";
 import { directoryOptions } from "./sources/ldap-settings.ts";
 import { listOptions } from "./sources/list-options.ts";
 import type { CheckedPerson, PersonProblem } from "./sources/source-person.ts";
@@ -67,14 +68,19 @@ function buildRunView(
       ? { problem: toProblemView(language, { problem: code, ...defined({ detail: run.detail }) }) }
       : {}),
     ...defined({ awaits }),
-    ...(endedAt === undefined ? {} : describeSheets(language, context.sources.sheets(run.source))),
+    ...(endedAt === undefined ? {} : describeListParts(language, context.sources.unused(run.source))),
   };
 }
 
-function describeSheets(language: Language, sheets: SheetChoice | undefined): { unreadSheets?: string } {
-  if (!sheets) return {};
-  const facts = { sheet: sheets.read, others: sheets.others.join(", ") };
-  return { unreadSheets: say(language, "source.unread-sheets", facts) };
+function describeListParts(
+  language: Language,
+  parts: UnusedParts | undefined,
+): { unreadSheets?: string; unused?: string[] } {
+  if (!parts) return {};
+  const { unused } = describeUnused(language, parts);
+  return unused.length === 0
+    ? {}
+    : { unused, ...defined({ unreadSheets: describeOtherSheets(language, parts) }) };
 }
 
 const codeOf = (problem: string | undefined): SourceProblemCode | undefined =>
@@ -147,6 +153,6 @@ export function runPreviewView(
     left: some(read.left.map(({ name }) => name)),
     asks: read.asks,
     refused: describeProblems(language, read.problems),
-    ...describeSheets(language, read.sheets),
+    ...describeListParts(language, read.unused),
   };
 }

@@ -1,12 +1,15 @@
 // Reads an uploaded invoice into figures that the operator confirms. The file is not kept.
-import { Readable } from "node:stream";
+
 import type { Core } from "../../core.ts";
 import { addDays, dateAt } from "../../domain/calendar.ts";
 import { maxInvoiceDays } from "../../domain/printers/lease.ts";
 import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { describeOtherSheets, describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import { makeFileInThread } from "../../runtime/file-threads/runner.ts";
-import { readSheetInWorker, readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
+import { findSheet, readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
+import type { ListFile } from "../../runtime/sheets/sheet.ts";
+import { findUnused } from "../../runtime/sheets/unused.ts";
 import type { LeaseOfDevice } from "../../state/queries/printers/leases.ts";
 import { type Language, say } from "../../words/index.ts";
 import { readMeterReadings } from "../meters/index.ts";
@@ -17,6 +20,7 @@ import {
   type InvoiceLine,
   maxLineLength,
   scanInvoice,
+  type SheetUse,
   splitSheetRow,
   splitTextLine,
 } from "./invoice-lines.ts";
@@ -31,6 +35,7 @@ const maxParsedBytes = 2 * 1024 * 1024;
 interface InvoiceContent {
   /** The rows of a sheet, or the printed text of a PDF. */
   readonly lines: readonly InvoiceLine[];
+  readonly sheet?: ListFile;
   readonly electronic?: EInvoice;
   /** A sentence about a part of the file that was not read. */
   readonly remark?: string;
@@ -56,6 +61,8 @@ export async function readInvoiceFile(
   const numbers = [...new Set([lease.machine, ...readings.map(({ serial = "" }) => serial)])].filter(Boolean);
   const wanted = { numbers, names: [lease.printer, device?.title ?? lease.printer], currency: core.currency };
   const printed = await finishInTurns(scanInvoice(read.lines, numbers));
+  if (read.sheet)
+    return accountForSheet(draftInvoice(printed, wanted, language), read.sheet, printed, language);
   if (!read.electronic) return addRemark(draftInvoice(printed, wanted, language), read.remark);
   const scanned = await finishInTurns(scanEInvoice(read.electronic, numbers));
   const { number, currencies, otherKind } = scanned;
@@ -94,7 +101,7 @@ async function readContent(
   if (bytes === "too-large") return refuseFile("invoice-too-large");
   const head = new TextDecoder(bytes[0] === 0xff ? "utf-16le" : "utf-8").decode(bytes.subarray(0, 1024));
   if (head.includes("%PDF-")) return readPdf(core, bytes, language);
-  if (!head.trimStart().startsWith("<")) return readSheet(core, bytes, language);
+  if (!head.trimStart().startsWith("<")) return readSheet(core, bytes);
   const electronic = await parseInThread(bytes);
   return typeof electronic === "string" ? refuseFile(`invoice-${electronic}`) : { lines: [], electronic };
 }
@@ -125,19 +132,29 @@ async function readPdf(
   return electronic === undefined ? { lines } : { lines, remark: say(language, "lease.read.attachment") };
 }
 
-async function readSheet(
-  { clock }: Core,
-  bytes: Uint8Array,
+async function readSheet({ clock }: Core, bytes: Uint8Array): Promise<InvoiceContent | Refusal> {
+  const sheet = await findSheet([bytes], clock);
+  if (typeof sheet === "string") return refuseFile(sheet === "no-list" ? "invoice-format" : `list-${sheet}`);
+  if (sheet.rows.length > maxLines) return refuseFile("invoice-too-large");
+  const lines = await mapInTurns(sheet.rows, ({ row, cells }) => ({ row, ...splitSheetRow(cells) }));
+  return lines.some(({ text }) => text.length > maxLineLength)
+    ? refuseFile("invoice-too-large")
+    : { lines, sheet };
+}
+
+/** Adds what a spreadsheet has besides the figures. Other sheets are a problem, since they may bill more. */
+function accountForSheet(
+  draft: InvoiceDraft,
+  sheet: ListFile,
+  use: SheetUse,
   language: Language,
-): Promise<InvoiceContent | Refusal> {
-  let otherSheets: readonly string[] = [];
-  const rows = await readSheetInWorker(Readable.from([bytes]), clock, {
-    onSheets: (names) => (otherSheets = names.slice(1)),
-  });
-  if (typeof rows === "string") return refuseFile(rows === "no-list" ? "invoice-format" : `list-${rows}`);
-  if (rows.length > maxLines) return refuseFile("invoice-too-large");
-  const lines = await mapInTurns(rows, ({ cells }) => splitSheetRow(cells));
-  if (lines.some(({ text }) => text.length > maxLineLength)) return refuseFile("invoice-too-large");
-  const sheets = otherSheets.join(", ");
-  return sheets === "" ? { lines } : { lines, remark: say(language, "lease.read.sheets", { sheets }) };
+): InvoiceDraft {
+  const parts = findUnused(sheet, []);
+  const columns = [...use.columns.values()].filter((column) => column !== undefined);
+  const { unused } = describeUnused(language, { ...parts, columns, rows: use.unusedRows, otherSheets: [] });
+  const damaged = describeRefusedRows(language, "import.why", use.damaged).map(
+    ({ row, why }) => `${say(language, "import.row", { row })} · ${why}`,
+  );
+  const problems = [...damaged, ...draft.problems];
+  return addRemark({ ...draft, problems, unused }, describeOtherSheets(language, parts));
 }

@@ -6,6 +6,9 @@ import { type ClickKind, clickKinds } from "../../domain/printers/lease.ts";
 import type { LongWork } from "../../domain/long-work.ts";
 import type { Money } from "../../domain/money/money.ts";
 import { isTotalLabel, normalizeHeader } from "../../runtime/sheets/cells.ts";
+import { findDamage } from "../../runtime/sheets/damage.ts";
+import { nameColumn, type RefusedCell } from "../../runtime/sheets/table.ts";
+import type { UnusedColumn } from "../../runtime/sheets/unused.ts";
 import { readClicks } from "../../words/clicks.ts";
 import { findCurrencies, type ReadPrice, readCellAmount, readCellPrice, toRent } from "./invoice-amounts.ts";
 import {
@@ -36,6 +39,8 @@ interface Cell {
 }
 
 export interface InvoiceLine {
+  /** The number of a spreadsheet's row. */
+  readonly row?: number;
   readonly text: string;
   readonly cells: readonly Cell[];
 }
@@ -78,6 +83,14 @@ export interface ScannedInvoice {
   otherKind?: "credit-note" | "advance" | undefined;
 }
 
+/** What became of the cells of a spreadsheet, apart from the billed lines. */
+export interface SheetUse {
+  /** The columns under each header, by their number and name. Those that are used have no value. */
+  readonly columns: Map<string, UnusedColumn | undefined>;
+  readonly unusedRows: number[];
+  readonly damaged: RefusedCell[];
+}
+
 export const maxCount = 2 ** 32;
 export const maxLineLength = 4_000;
 
@@ -105,8 +118,11 @@ export const splitTextLine = (line: string): InvoiceLine =>
 export function* scanInvoice(
   lines: readonly InvoiceLine[],
   numbers: readonly string[],
-): LongWork<ScannedInvoice> {
-  const scanned: ScannedInvoice = {
+): LongWork<ScannedInvoice & SheetUse> {
+  const scanned: ScannedInvoice & SheetUse = {
+    columns: new Map(),
+    unusedRows: [],
+    damaged: [],
     billed: [],
     periods: [],
     days: new Set(),
@@ -140,6 +156,8 @@ export function* scanInvoice(
     if (columns.length === 0 && line.cells.some((cell) => namesCreditNote(cell.text)))
       scanned.otherKind = "credit-note";
     const fields = line.cells.map((cell) => toField(cell, columns));
+    const damaged = findDamagedName(line, fields, known);
+    if (damaged) scanned.damaged.push(damaged);
     const named = findDeviceNames(line, fields, known);
     // A device may have its serial number on one line and the lessor's number on the next.
     if (named.some(([label]) => hasCounters || names.has(label))) {
@@ -152,9 +170,12 @@ export function* scanInvoice(
     }
     const device = [...new Set(names.values())];
     for (const day of findDays(text)) scanned.days.add(day);
-    scanned.number ??= findInvoiceNumber(text);
+    if (!damaged) scanned.number ??= findInvoiceNumber(text);
     const days = findOwnDays(line, fields);
-    const items = isTotalLabel(line.cells[0]?.text ?? "") ? [] : readItems(line, fields);
+    const items = damaged || isTotalLabel(line.cells[0]?.text ?? "") ? [] : readItems(line, fields);
+    if (items.length > 0) noteColumns(scanned, line, columns, known);
+    else if (line.row && !damaged && !days && named.length === 0 && !findInvoiceNumber(text))
+      scanned.unusedRows.push(line.row);
     const number = fields.find(({ role }) => role === "number")?.text;
     for (const item of items)
       scanned.billed.push({
@@ -168,6 +189,54 @@ export function* scanInvoice(
     else if (days && !namesOtherDays(text)) scanned.periods.push({ device, days });
   }
   return scanned;
+}
+
+/** Finds a damaged number of a device or of the invoice, in its column or after its label. */
+function findDamagedName(
+  { row }: InvoiceLine,
+  fields: readonly Field[],
+  known: ReadonlySet<string>,
+): RefusedCell | undefined {
+  if (row === undefined) return undefined;
+  for (const [at, { text, role }] of fields.entries()) {
+    const why = findDamage(text, "name");
+    if (!why || known.has(normalizeHeader(text))) continue;
+    const meaning = role ?? (why === "made-date" ? undefined : findRole(fields[at - 1]?.text ?? ""));
+    if (meaning === "serial" || meaning === "device" || meaning === "number") return { row, why, what: text };
+  }
+  return undefined;
+}
+
+/** A column of a spreadsheet is used if its header has a meaning, or if a billed line is recognised by its cell. */
+function noteColumns(
+  { columns: uses }: SheetUse,
+  line: InvoiceLine,
+  columns: readonly Column[],
+  known: ReadonlySet<string>,
+): void {
+  const { row } = line;
+  if (row === undefined) return;
+  const counts = Object.values(findSubtraction(line) ?? {});
+  for (const { text, start } of line.cells) {
+    const head = columns.find((column) => column.start === start);
+    const name = nameColumn(head?.text, start);
+    const key = `${start} ${name}`;
+    const found = [
+      findKinds(text),
+      findDays(text),
+      findSerials(text),
+      findKnownNumbers(text, known),
+      findLabelledFigures(text),
+    ];
+    if (
+      head?.role ||
+      found.some(({ length }) => length > 0) ||
+      namesRent(text) ||
+      counts.includes(readCount(text) ?? -1)
+    )
+      uses.set(key, undefined);
+    else if (!uses.has(key)) uses.set(key, { name, number: start + 1, why: "ignored", row });
+  }
 }
 
 const overlaps = (a: Cell, b: Cell): boolean => a.start < b.end && b.start < a.end;
@@ -229,7 +298,7 @@ function findDeviceNames(
   known: ReadonlySet<string>,
 ): (readonly [label: string, name: string])[] {
   const inColumns = fields.flatMap(({ role, text: name }, at) =>
-    role === "device" || (role === "serial" && /^(?=.*\d)\S{4,40}$/.test(name))
+    role === "device" || (role === "serial" && (/^(?=.*\d)\S{4,40}$/.test(name) || findDamage(name, "code")))
       ? [[`${role} ${at}`, name] as const]
       : [],
   );

@@ -16,6 +16,7 @@ import {
 } from "../../domain/printers/lease.ts";
 import { money } from "../../domain/money/money.ts";
 import { defineRoutes, note, usualSafeguards } from "../../http/route.ts";
+import { unusedSentences } from "../../http/schemas/list-files.ts";
 import { done, maxTextLength, moneyOut, version } from "../../http/schemas/shapes.ts";
 
 const params = z.object({
@@ -337,6 +338,7 @@ const draft = z
     sources: z.array(z.string()),
     /** A sentence for each thing that was not understood or not taken. */
     problems: z.array(z.string()),
+    unused: unusedSentences.exactOptional(),
   })
   .meta({ id: "InvoiceDraft" });
 export type InvoiceDraft = z.output<typeof draft>;

@@ -288,7 +288,6 @@ export const leases = {
     one: "{n} entry of another device left out.",
     other: "{n} entries of other devices left out.",
   },
-  "lease.read.sheets": "Sheets not read: {sheets}.",
   "lease.read.several": "{kind}: several lines have clicks. Type the figure that applies.",
   "lease.read.differs":
     "{kind}: the quantity is {clicks}, but the indexes differ by {difference}. The larger is checked.",

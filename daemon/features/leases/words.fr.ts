@@ -299,7 +299,6 @@ export const leases: Translation<typeof english> = {
     one: "{n} poste d'un autre appareil laissé de côté.",
     other: "{n} postes d'autres appareils laissés de côté.",
   },
-  "lease.read.sheets": "Feuilles non lues : {sheets}.",
   "lease.read.several": "{kind} : plusieurs lignes portent des clics. Saisissez le bon chiffre.",
   "lease.read.differs":
     "{kind} : la quantité est {clicks}, mais les index donnent {difference}. Le plus grand est vérifié.",

@@ -10,12 +10,12 @@ import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import type { BudgetOwner } from "../../domain/limits/purse.ts";
 import type { Quota } from "../../domain/limits/quota.ts";
-import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { sumMoney } from "../../http/approvals/request-size.ts";
 import { uuidv7 } from "../../runtime/random.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
-import { ignoredColumns } from "../../runtime/sheets/table.ts";
+import { openList } from "../../runtime/sheets/sheet-reader.ts";
+import { findUnused, type UnusedParts } from "../../runtime/sheets/unused.ts";
 import { budgetsFrom } from "../../state/feature-levels.ts";
 import { type Language, say } from "../../words/index.ts";
 import { type AccountPlan, type AccountStep, planAccounts } from "./account-plan.ts";
@@ -57,8 +57,7 @@ export interface AccountCounts {
   /** How many of the imported shared accounts have no spending limit. */
   readonly unlimited: number;
   readonly refused: readonly AccountRemark[];
-  /** The columns that contain data but are not imported. */
-  readonly ignored: string[];
+  readonly unused: UnusedParts;
   /** The budget totals: in the file, and in Quoin before and after the import. */
   readonly credit: CreditSums;
 }
@@ -86,7 +85,7 @@ export class AccountImporter {
       ? parsed
       : {
           columns: parsed.list.table.columns,
-          ignored: ignoredColumns(parsed.list.table),
+          unused: parsed.unused,
           ...countsOf(parsed.plan),
           gifts: giftsOf(parsed.plan, this.#deps.accounting.query({ name: "calendar" })),
         };
@@ -125,7 +124,7 @@ export class AccountImporter {
     });
     return {
       id,
-      ignored: ignoredColumns(parsed.list.table),
+      unused: parsed.unused,
       ...countsOf({ ...plan, refused: refused.toSorted((a, b) => a.row - b.row) }),
       credit: completeSums({ ...plan.credit, booked }),
     };
@@ -153,9 +152,9 @@ export class AccountImporter {
   }
 
   async #parseAndPlan(file: AsyncIterable<Uint8Array>, { fields, kind, span }: AccountChoices) {
-    const rows = await readSheetInWorker(file, this.#deps.clock);
-    if (typeof rows === "string") return badInput("file", `list-${rows}`);
-    const list = await finishInTurns(parseAccountList(rows, this.#deps.currency, fields));
+    const sheet = await openList(file, this.#deps.clock);
+    if (isRefusal(sheet)) return sheet;
+    const list = await finishInTurns(parseAccountList(sheet.rows, this.#deps.currency, fields));
     const { accounting, zone } = this.#deps;
     const quotas = new Map<string, Quota>();
     for (const quota of accounting.query({ name: "quotas" }))
@@ -176,7 +175,7 @@ export class AccountImporter {
         ? await this.#listOpenUsers()
         : [],
     });
-    return { list, plan: await finishInTurns(planning) };
+    return { list, unused: findUnused(sheet, [list.table]), plan: await finishInTurns(planning) };
   }
 
   async #listOpenUsers(): Promise<readonly User[]> {
@@ -206,7 +205,7 @@ const countsOf = ({
   refused,
   unlimited,
   credit,
-}: AccountPlan): Omit<AccountCounts, "ignored"> => {
+}: AccountPlan): Omit<AccountCounts, "unused"> => {
   const added = units.filter(({ isNew }) => isNew).length;
   const changed = units.filter(({ isNew, budget, quota }) => !isNew && (budget || quota)).length;
   return {

@@ -12,6 +12,8 @@ import type { SheetRow } from "../../runtime/sheets/sheet.ts";
 import {
   buildImportTable,
   cellsInColumn,
+  cellsOfField,
+  type FieldRules,
   type ImportTable,
   maxHeaderSearchRows,
   type TableColumn,
@@ -66,6 +68,35 @@ const headersByField: Readonly<Record<SyncedField, readonly string[]>> = {
   ...mapFields(personFieldNames, (name) => personFields[name].heads.split(" ")),
 };
 
+export const maxListedNameLength = 64;
+
+const rules: FieldRules<ImportField> = {
+  identifying: {
+    login: "code",
+    logins: "code",
+    id: "code",
+    card: "code",
+    code: "code",
+    department: "name",
+    groups: "name",
+    activities: "name",
+    site: "name",
+  },
+  amounts: ["credit"],
+  repeatable: ["card", "id", "groups", "activities", "logins", "active", "off"],
+  isCut(field, cell) {
+    if (field === "release") return !/^(?:man|auto)|d[ée]faul?t/i.test(cell);
+    if (field !== "groups" && field !== "activities" && field !== "logins") return false;
+    return cell.split(/[,;|]/).some((name) => name.includes("=") || name.trim().length > maxListedNameLength);
+  },
+};
+
+/** Says whether a field tells whose row it is. */
+export const tellsWho = (list: ImportedList, row: SheetRow, field: ImportField): boolean =>
+  field === "login" ||
+  field === "id" ||
+  (personHeads.has(field) && cellsOfField(list, row, "login").length === 0);
+
 /** Exports of schools may have a page of titles above the header. */
 const maxCoverRows = 50;
 /** How many rows are looked at to tell what a column holds. */
@@ -115,7 +146,7 @@ export function parseUserList(rows: readonly SheetRow[], choices: ListChoices): 
     !fields.includes("credit") &&
     ((name === "" && !layout) || /solde|balance|credit|montant|amount/.test(normalizeHeader(name))) &&
     cells.some((cell) => parseAmountCell(cell, currency) !== undefined);
-  const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const table = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
   const unreadEnds = table.columns.flatMap(({ head: name, field }, i) =>
     !field && endFields.has(findExportField(toBareHead(name))) && body.some(({ cells }) => cells[i])
       ? [name]

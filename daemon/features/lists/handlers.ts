@@ -5,8 +5,9 @@ import type { User } from "../../domain/people/user.ts";
 import { badInput, isRefusal } from "../../domain/refusal.ts";
 import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { describeRefusedRows } from "../../http/refused-rows.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
+import { openList } from "../../runtime/sheets/sheet-reader.ts";
+import { findUnused } from "../../runtime/sheets/unused.ts";
 import { parsePriceList } from "../printers/index.ts";
 import type { AccountChoices } from "./account-importer.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
@@ -46,6 +47,7 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
     const { gifts: _gifts, ...shown } = preview;
     return {
       ...shown,
+      ...describeUnused(language, preview.unused),
       columns: preview.columns.map((column) => ({ ...column })),
       refused: describeRefusedRows(language, "import.account", preview.refused),
     };
@@ -64,19 +66,24 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
       const imported = await accountImporter.run(document, by, toAccountChoices(query));
       return isRefusal(imported)
         ? imported
-        : { ...imported, refused: describeRefusedRows(language, "import.account", imported.refused) };
+        : {
+            ...imported,
+            ...describeUnused(language, imported.unused),
+            refused: describeRefusedRows(language, "import.account", imported.refused),
+          };
     },
   },
 
   "POST /api/v1/prices/preview": async ({ clock, currency }, { document, query, language }) => {
-    const rows = await readSheetInWorker(document, clock);
-    if (typeof rows === "string") return badInput("file", `list-${rows}`);
-    const { table, prices, refused } = parsePriceList(rows, currency, query.columns);
+    const sheet = await openList(document, clock);
+    if (isRefusal(sheet)) return sheet;
+    const { table, prices, refused } = parsePriceList(sheet.rows, currency, query.columns);
     if (prices.length > maxShownRows) return badInput("file", "too-many", { n: maxShownRows });
     return {
       columns: [...table.columns],
       prices: prices.map(({ row: _row, ...price }) => price),
       refused: describeRefusedRows(language, "import.price", refused),
+      ...describeUnused(language, findUnused(sheet, [table])),
     };
   },
 

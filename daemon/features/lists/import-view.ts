@@ -2,12 +2,13 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
+import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
 import { type Language, say } from "../../words/index.ts";
 import type { ImportPreview as ImporterPreview, ImportResult } from "./importer.ts";
 import type { CreditOutcome } from "./credit-import.ts";
 import type { CreditView } from "./routes/listed-credit.ts";
 import type { ListReading } from "./list-plan.ts";
-import type { ImportPlan, PersonRow, RefusedRow } from "./user-import-plan.ts";
+import type { ImportPlan, PersonRow } from "./user-import-plan.ts";
 import type { ImportPreview } from "./routes/imports.ts";
 import type { ReadingView } from "./routes/list-reading.ts";
 
@@ -16,15 +17,15 @@ export const maxShownRows = 1000;
 /** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
 export const buildImportPreview = (
   context: Pick<Core, "accounting">,
-  { columns, ignored, firstRows, plan, credit, reading }: ImporterPreview,
+  { columns, firstRows, plan, credit, reading }: ImporterPreview,
   language: Language,
 ): ImportPreview => ({
   columns: [...columns],
-  ignored: [...ignored],
+  ...describeUnused(language, reading.unused),
   added: plan.added.length,
   changed: plan.changed.length,
   unchanged: plan.unchanged,
-  refused: plan.refused.slice(0, maxShownRows).map((row) => describeRefusedRow(language, row)),
+  refused: describeRefusedRows(language, "import.why", plan.refused),
   refusedInAll: plan.refused.length,
   ...(credit && describeCredit(credit)),
   ...describeReading(context, reading, plan.added),
@@ -66,14 +67,14 @@ function describeListed({
 /** Converts the result of an import or of a new school year for the API. */
 export const describeImportResult = <Result extends ImportResult>(
   context: Pick<Core, "accounting">,
-  { reading, newcomers, ignored, refused, credit, ...counts }: Result,
+  { reading, newcomers, refused, credit, ...counts }: Result,
   language: Language,
 ) => ({
   ...counts,
   ...(credit && describeCredit(credit)),
   ...describeReading(context, reading, newcomers),
-  ignored: [...ignored],
-  refused: refused.map((row) => describeRefusedRow(language, row)),
+  ...describeUnused(language, reading.unused),
+  refused: refused.map(({ row, why, what }) => ({ row, why: say(language, `import.why.${why}`, { what }) })),
 });
 
 const maxNamedNewcomers = 20;
@@ -138,9 +139,3 @@ function describeEnds({ changed }: ImportPlan): Pick<ImportPreview, "ending" | "
   const ending = changed.filter(({ to }) => to.isOff).map(({ user: { login, name } }) => ({ login, name }));
   return ending.length === 0 ? {} : { ending: ending.slice(0, maxShownRows), endingInAll: ending.length };
 }
-
-/** Converts a refused row for the API, with its reason as a sentence. */
-const describeRefusedRow = (language: Language, { row, why, what }: RefusedRow) => ({
-  row,
-  why: say(language, `import.why.${why}`, { what }),
-});

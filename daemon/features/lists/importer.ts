@@ -71,7 +71,6 @@ export interface ImportResult {
   readonly changed: number;
   readonly unchanged: number;
   readonly refused: readonly RefusedRow[];
-  readonly ignored: readonly string[];
   /** How many PINs are being set in the background. */
   readonly pins: number;
   readonly credit?: CreditOutcome;
@@ -200,7 +199,6 @@ export class PeopleImporter {
         pins,
         changed,
         unchanged,
-        ignored: preview.ignored,
         refused: [...refused, ...(credit?.refused ?? [])].sort((a, b) => a.row - b.row),
       };
     });

@@ -11,7 +11,7 @@ import { ImportRecords } from "./undo-records.ts";
 import { ImportedPins } from "./imported-pins.ts";
 import type { ListsService } from "./service.ts";
 
-export { hasField, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
+export { hasField, type ImportedList, type ListChoices, namesPeople, tellsWho } from "./columns.ts";
 export type { BookedCredit } from "./booked-lists.ts";
 export { forEachConcurrently } from "./concurrency.ts";
 export { canBook, choiceToStore, creditTermsOf } from "./credit-choice.ts";

@@ -7,7 +7,8 @@ import { badInput, type Refusal } from "../../domain/refusal.ts";
 import { flatMapInTurns } from "../../runtime/event-loop.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
-import { cellsOfField, ignoredColumns } from "../../runtime/sheets/table.ts";
+import { cellsOfField } from "../../runtime/sheets/table.ts";
+import { findUnused, type UnusedParts } from "../../runtime/sheets/unused.ts";
 import { type ImportColumn, type ImportedList, type ListChoices, namesPeople } from "./columns.ts";
 import { addGroupToPlan } from "./join-group.ts";
 import { type ListedAmount, listAmounts } from "./listed-amounts.ts";
@@ -38,6 +39,7 @@ export interface ListReading
   extends Pick<ListSheet, "sheets" | "sheet">,
     Omit<RowIdentities, "byRow">,
     Pick<ImportedList, "layout" | "headerRow" | "unreadEnds"> {
+  readonly unused: UnusedParts;
   /** True if no column says who the people are. The plan is then empty. */
   readonly needsColumns: boolean;
   /**
@@ -48,8 +50,6 @@ export interface ListReading
 
 export interface ListPlan {
   readonly columns: readonly ImportColumn[];
-  /** The columns that contain data but are not imported. */
-  readonly ignored: readonly string[];
   /** The first rows below the header. */
   readonly firstRows: readonly SheetRow[];
   readonly plan: ImportPlan;
@@ -95,7 +95,6 @@ export async function planList(
   const { columns, layout, headerRow, unreadEnds } = whole;
   return {
     columns,
-    ignored: ignoredColumns(whole),
     firstRows: whole.rows.slice(0, sampleRows),
     plan:
       group === ""
@@ -103,6 +102,7 @@ export async function planList(
         : await addGroupToPlan(plan, joining, (member) => accounting.query({ name: "groups-of", member })),
     amounts: await listAmounts(list, plan, currency),
     reading: {
+      unused: findUnused(found, [whole]),
       sheets,
       sheet,
       ...identities,

@@ -7,14 +7,20 @@ import { inTurns } from "../../runtime/event-loop.ts";
 import {
   type DateOrder,
   inferDateOrder,
-  isScientificNotation,
   isTotalLabel,
   normalizeHeader,
   parseDateCell,
 } from "../../runtime/sheets/cells.ts";
+import { findDamage } from "../../runtime/sheets/damage.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
-import { cellsInColumn, cellsOfField, truncateCell } from "../../runtime/sheets/table.ts";
-import { type ImportedList, parseStatusCell } from "./columns.ts";
+import {
+  cellsInColumn,
+  cellsOfField,
+  listDamagedCells,
+  repeatsHeader,
+  truncateCell,
+} from "../../runtime/sheets/table.ts";
+import { type ImportedList, parseStatusCell, tellsWho } from "./columns.ts";
 import { nationalNumberHeads } from "./export-layouts.ts";
 import { mailAddress } from "./headless-columns.ts";
 import type { ImportField } from "./import-fields.ts";
@@ -101,7 +107,9 @@ export function createPersonReader(
   };
   return (each) => {
     const { row, cells } = each;
-    const problems: RefusedRow[] = [];
+    const problems: RefusedRow[] = listDamagedCells(list, each).filter(({ field }) =>
+      tellsWho(list, each, field),
+    );
     const report = (why: RowProblem, what: string): undefined =>
       void problems.push({ row, why, what: truncateCell(what) });
     const cell = (field: ImportField): string =>
@@ -122,7 +130,7 @@ export function createPersonReader(
     if (lacksLogin && markup.test(name)) report("bad-name", name.replaceAll(/\p{Cc}/gu, "�"));
     const keys: Partial<Record<KeyKind, string>> = {};
     for (const [i, text] of cells.entries()) {
-      if (list.columns[i]?.field !== "id" || !/[1-9]/.test(text) || isScientificNotation(text)) continue;
+      if (list.columns[i]?.field !== "id" || !/[1-9]/.test(text) || findDamage(text, "code", true)) continue;
       const number = text.replaceAll(/[\s.'-]/g, "").toUpperCase();
       const isNational = nationalNumberForm.test(number) || nationalNumberHeads.includes(heads[i] ?? "");
       if (lacksLogin && isNational && /[^\dA-Z/]/.test(number))
@@ -181,10 +189,8 @@ function findDateOrder({ columns, rows }: ImportedList, heads: readonly string[]
 }
 
 /** Refuses a row that is no person: a total, a title between classes, or the header of another page. */
-export function findRemark(
-  { columns }: ImportedList,
-  { row, cells, parts }: ListedPerson,
-): RefusedRow | undefined {
+export function findRemark(list: ImportedList, { row, cells, parts }: ListedPerson): RefusedRow | undefined {
+  const { columns } = list;
   const filled = cells.filter((cell) => cell !== "");
   const [start = ""] = filled;
   const isNamed = (["firstName", "lastName"] as const).every((wanted) =>
@@ -192,7 +198,7 @@ export function findRemark(
   );
   const isLabel = (text: string): boolean => isTotalLabel(text) || remark.test(normalizeHeader(text));
   if (!isNamed && [start, parts.last].some(isLabel)) return { row, why: "total", what: "" };
-  const isHeader = columns.every(({ field, head }, i) => !field || (head !== "" && head === cells[i]));
+  const isHeader = repeatsHeader(list, { row, cells });
   const hasTwoNames = columns.some(({ field }) => field === "firstName");
   const isTitle =
     filled.length === 1 && !mailAddress.test(start) && (hasTwoNames || /:|^classe\b|^\P{L}/iu.test(start));

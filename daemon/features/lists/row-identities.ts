@@ -87,10 +87,14 @@ export async function identifyRows(
   if (makesLogins || hasKeysOrEnds)
     for await (const [person, login] of inTurns(named))
       byRow.set(person.row, person.problem ?? toIdentity(deps, person, login, choices.source));
-  const checked = choices.checksLogins ? await checkLogins(deps, choices, named, byRow) : [];
+  const checked = choices.checksLogins ? await checkLogins(deps, choices, named, none) : [];
   const rows = { byRow, named, nameless: await dropSharedAddresses(nameless) };
   const found = makesLogins ? await findOrMakeLogins(list, deps, choices, rows) : none;
-  return { ...found, toCheck: [...checked, ...found.toCheck] };
+  return {
+    ...found,
+    mentioned: new Set([...none.mentioned, ...found.mentioned]),
+    toCheck: [...checked, ...found.toCheck],
+  };
 }
 
 /**
@@ -102,7 +106,7 @@ async function checkLogins(
   deps: IdentityDeps,
   choices: IdentityChoices,
   named: Map<ListedPerson, string>,
-  byRow: ReadRows["byRow"],
+  { byRow, mentioned }: Pick<ReadRows, "byRow"> & { readonly mentioned: Set<string> },
 ): Promise<readonly RowToCheck[]> {
   const byLogin: ByLogin = (login) => deps.accounting.query({ name: "user-by-login", login });
   const listed = new Set(named.values());
@@ -112,6 +116,11 @@ async function checkLogins(
     const { row, problem } = person;
     const answer = choices.same?.get(row);
     const user = byLogin(answer || login);
+    if (problem && !user) {
+      // The login may be damaged, so whoever has the row's name or number has not left.
+      accounts ??= await indexAccounts(deps);
+      for (const each of listCandidates(accounts, person)) mentioned.add(each.login);
+    }
     if (problem) continue;
     if (answer && !user) byRow.set(row, { row, why: "no-such-login", what: answer });
     else if (answer && user) {

@@ -5,6 +5,7 @@ import { normalizeLogin } from "../../domain/people/login.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import {
+  findFieldOf,
   isTotalLabel,
   normalizeAmountHeader,
   normalizeHeader,
@@ -16,12 +17,13 @@ import {
   buildImportTable,
   type CellProblem,
   cellsOfField,
-  findMisplacedCell,
+  type FieldRules,
+  findHeaderRow,
   type ImportTable,
-  maxHeaderSearchRows,
+  parseTableRows,
   type RefusedCell,
 } from "../../runtime/sheets/table.ts";
-import type { LongWork } from "../../domain/long-work.ts";
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
 import { readRowAmount } from "./credit-sums.ts";
 
 export const accountFields = [
@@ -68,6 +70,12 @@ const papercutColumns: readonly (AccountField | undefined)[] = [
   "comment",
 ];
 
+const rules: FieldRules<AccountField> = {
+  identifying: { name: "name", part: "name", users: "name", groups: "name" },
+  amounts: ["credit"],
+  isCut: (field, cell) => field === "comment" && cell.length > maxCommentLength,
+};
+
 export interface SharedAccount {
   readonly row: number;
   /** The short name that identifies the department or activity. */
@@ -90,9 +98,7 @@ export interface SharedAccount {
 /** The reasons for skipping a row or part of it. Each has a translated message. */
 export type AccountProblem =
   | CellProblem
-  | "no-name"
   | "long-name"
-  | "twice"
   | "unknown-people"
   | "other-department"
   | "too-many"
@@ -119,32 +125,25 @@ export function* parseAccountList(
   chosen?: readonly (AccountField | undefined)[],
 ): LongWork<AccountList> {
   const fieldOf = (head: string): AccountField | undefined =>
-    accountFields.find((field) =>
-      headersByField[field].split(" ").includes(normalizeAmountHeader(head, currency)),
-    );
+    findFieldOf(headersByField, normalizeAmountHeader(head, currency));
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
-  const headAt = rows
-    .slice(0, maxHeaderSearchRows)
-    .findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
+  const headAt = findHeaderRow(rows, fieldOf, isAmount);
   const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? papercutColumns;
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("credit") &&
     /solde|balance|credit|montant|amount|budget/.test(normalizeHeader(head)) &&
     cells.some(isAmount);
-  const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
-  const accounts = new Map<string, SharedAccount>();
-  const refused: AccountRemark[] = [];
-  const amounts: (number | undefined)[] = [];
-  for (const row of table.rows) {
-    yield;
-    const parsed = findMisplacedCell(table, row, ["credit"]) ?? parseAccountRow(table, row, currency);
-    const before = "why" in parsed ? undefined : accounts.get(foldForSearch(parsed.name));
-    amounts.push("why" in parsed ? readRowAmount(table, row, currency, parsed.why) : parsed.credit);
-    if ("why" in parsed) refused.push(parsed);
-    else if (before) refused.push({ row: row.row, why: "twice", what: String(before.row) });
-    else accounts.set(foldForSearch(parsed.name), parsed);
-  }
-  return { table, accounts: [...accounts.values()], refused, amounts };
+  const table = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const { items: accounts, refused } = yield* parseTableRows(
+    table,
+    (row) => parseAccountRow(table, row, currency),
+    ({ name }: SharedAccount) => foldForSearch(name),
+  );
+  const problems = new Map(refused.map(({ row, why }) => [row, why]));
+  const amounts = yield* mapInSteps(table.rows, (row) =>
+    readRowAmount(table, row, currency, problems.get(row.row)),
+  );
+  return { table, accounts, refused, amounts };
 }
 
 const maxNameLength = 64;
@@ -165,7 +164,7 @@ function parseAccountRow(
       .map((each) => each.trim())
       .filter((each) => each !== "");
   const fullName = [cell("name"), cell("part")].filter((part) => part !== "").join(" / ");
-  if (!/[\p{L}\p{N}]/u.test(cell("name"))) return { row, why: "no-name", what: "" };
+  if (!/[\p{L}\p{N}]/u.test(cell("name"))) return { row, why: "unnamed", what: "" };
   if (isTotalLabel(cell("name")) && cell("users") + cell("groups") + cell("enabled") === "")
     return { row, why: "total", what: "" };
   // Reject a file without headers that has only names and amounts. It cannot be in PaperCut's format, whose

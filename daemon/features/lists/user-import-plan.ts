@@ -11,20 +11,22 @@ import {
 import type { ReleaseMode, User } from "../../domain/people/user.ts";
 import {
   isPin,
-  isScientificNotation,
   isTotalLabel,
   parseAmountCell,
   parseYesNoCell,
+  unwrapCode,
 } from "../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
 import {
   type CellProblem,
   cellsOfField,
   findMisplacedCell,
+  listDamagedCells,
   type RefusedCell,
+  truncateCell,
 } from "../../runtime/sheets/table.ts";
 import { rowsInTurns } from "../../runtime/sheets/rows-in-turns.ts";
-import { hasField, type ImportedList } from "./columns.ts";
+import { hasField, type ImportedList, maxListedNameLength } from "./columns.ts";
 import type { ImportField } from "./import-fields.ts";
 
 /** Whose account a row is, and until when. */
@@ -75,7 +77,7 @@ export type RowProblem =
   | "kept-elsewhere"
   | "credit-needs-login"
   | "bad-email"
-  | "spoilt-card"
+  | "nobody-leaves" // a damaged row of a source may be that of anybody who seems to have left
   | "bad-card"
   | "bad-pin"
   | "bad-end"
@@ -133,7 +135,6 @@ export interface KnownPeople {
 }
 
 const maxCellLength = 200;
-const maxGroupNameLength = 64;
 
 export async function planImport(
   list: ImportedList,
@@ -152,7 +153,9 @@ export async function planImport(
     const read =
       identity && "why" in identity
         ? identity
-        : (validateRowShape(list, each) ?? parsePersonRow(list, each, currency, identity));
+        : (validateRowShape(list, each) ??
+          listDamagedCells(list, each)[0] ??
+          parsePersonRow(list, each, currency, identity));
     const parsed = "why" in read ? read : (people.placeInReach?.(read) ?? read);
     const problem =
       "why" in parsed
@@ -186,7 +189,7 @@ export function validateRowShape(list: ImportedList, row: SheetRow): RefusedRow 
   );
   const labels = (["login", "name", "lastName"] as const).flatMap((field) => cellsOfField(list, row, field));
   if (!hasDetails && labels.slice(0, 1).some(isTotalLabel)) return { row: row.row, why: "total", what: "" };
-  return findMisplacedCell(list, row, ["credit"]);
+  return findMisplacedCell(list, row);
 }
 
 function parsePersonRow(
@@ -207,12 +210,10 @@ function parsePersonRow(
   // Exports have long cells in columns that are not read, such as a person's licences.
   const isRead = (i: number): boolean => list.columns[i]?.field !== undefined || hasField(list, "login");
   const long = cells.find((cell, i) => cell.length > maxCellLength && isRead(i)) ?? findTooLong(texts);
-  if (long !== undefined) return refuseRow("too-long", `${long.slice(0, 40)}…`);
+  if (long !== undefined) return refuseRow("too-long", truncateCell(long));
   const { email } = texts;
   if (email !== undefined && !/^[^\s@]+@[^\s@]+$/.test(email)) return refuseRow("bad-email", email);
-  const cards = allCells("card").map((card) => card.replace(/\s+/g, ""));
-  const roundedCard = cards.find(isScientificNotation);
-  if (roundedCard !== undefined) return refuseRow("spoilt-card", roundedCard);
+  const cards = allCells("card").map((card) => unwrapCode(card).replace(/\s+/g, ""));
   const badCard = cards.find((card) => !/^[\x21-\x7e]{4,64}$/.test(card));
   if (badCard !== undefined) return refuseRow("bad-card", badCard);
   const code = firstCell("code")?.replace(/\s+/g, "");
@@ -227,7 +228,7 @@ function parsePersonRow(
     [firstCell("firstName"), firstCell("lastName")].filter((part) => part !== undefined).join(" ");
   const splitCells = (field: ImportField): readonly string[] =>
     allCells(field)
-      .flatMap((cell) => cell.split(/[,;|]/).map((each) => each.trim().slice(0, maxGroupNameLength)))
+      .flatMap((cell) => cell.split(/[,;|]/).map((each) => each.trim().slice(0, maxListedNameLength)))
       .filter((each) => each !== "" && !each.includes("="));
   const groups = splitCells("groups");
   const activities = splitCells("activities");

@@ -105,7 +105,7 @@ export const paymentCommands = noun("payment", [
   command("compare <contract> <file>", {
     options: { file: upload() },
     route: "POST /api/v1/payment-contracts/{contract}/statement",
-    show: ({ say, money }, { lines, total, differences, refused, others, inCents }) => [
+    show: ({ say, money }, { lines, total, differences, others, inCents, ...skipped }) => [
       lines === 0 && say("payments.statement.none"),
       lines > 0 && [
         differences.length === 0
@@ -116,7 +116,7 @@ export const paymentCommands = noun("payment", [
       inCents && say("payments.statement.cents"),
       others > 0 && say("payments.statement.others", { n: others }),
       differences.map(({ kind, payment }) => `${payment}  ${say(`payments.difference.${kind}`)}`),
-      formatSkippedInput(say, refused),
+      formatSkippedInput(say, skipped),
     ],
     failed: ({ differences }) => differences.length > 0,
   }),

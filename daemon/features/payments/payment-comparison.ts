@@ -6,10 +6,11 @@ import { dateAt } from "../../domain/calendar.ts";
 import { type ContractName, type PaymentId, paymentPrefixAt } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
 import type { Payment } from "../../domain/money/payment.ts";
-import { badInput, notFound, type Refusal } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { userNameOf } from "../../http/person-names.ts";
-import { describeRefusedRows } from "../../http/refused-rows.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
+import { openList } from "../../runtime/sheets/sheet-reader.ts";
+import { findUnused } from "../../runtime/sheets/unused.ts";
 import type { Language } from "../../words/index.ts";
 import type { PaymentDifferenceView, StatementComparison } from "./routes/payments.ts";
 import type { PaymentsContext } from "./service.ts";
@@ -104,9 +105,9 @@ export async function compareStatementFile(
 ): Promise<StatementComparison | Refusal> {
   const { accounting, clock, currency, payments } = context;
   if (!accounting.query({ name: "payment-contract", contract })) return notFound("contract", contract);
-  const rows = await readSheetInWorker(document, clock);
-  if (typeof rows === "string") return badInput("file", `list-${rows}`);
-  const file = readStatement(rows, {
+  const sheet = await openList(document, clock);
+  if (isRefusal(sheet)) return sheet;
+  const file = readStatement(sheet.rows, {
     currency,
     amountHere: (id) => payments.records.find(id as PaymentId)?.amount,
   });
@@ -117,6 +118,7 @@ export async function compareStatementFile(
     total: money(lines.reduce((sum, { amount = 0, refunded = 0 }) => sum + amount - refunded, 0)),
     differences: await compareWithPayments(context, contract, lines),
     refused: describeRefusedRows(language, "import.statement", refused),
+    ...describeUnused(language, findUnused(sheet, [file.table])),
     others,
     inCents,
   };

@@ -10,14 +10,31 @@ import {
   withoutCurrency,
 } from "../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
-import { type RefusedCell, truncateCell } from "../../runtime/sheets/table.ts";
+import {
+  buildImportTable,
+  type CellProblem,
+  cellsOfField,
+  type FieldRules,
+  type ImportTable,
+  listDamagedCells,
+  type RefusedCell,
+  truncateCell,
+} from "../../runtime/sheets/table.ts";
 import { minorUnit } from "./minor-units.ts";
 import { payzenCurrencies, payzenDecimals } from "./providers/payzen-reports.ts";
 import type { StatementLine } from "./statement-reconciliation.ts";
 
-type StatementProblem = "bad-credit" | "bad-state" | "currency" | "extra-cells";
+type StatementProblem = CellProblem | "bad-state" | "currency";
+type StatementField = "payment" | "amount" | "refunded" | "state" | "direction" | "currency";
+type StatementTable = ImportTable<StatementField>;
+
+const rules: FieldRules<StatementField> = {
+  identifying: { payment: "name" },
+  repeatable: ["payment", "direction"],
+};
 
 export interface StatementFile {
+  readonly table: StatementTable;
   /** One line per paid payment. */
   readonly lines: readonly StatementLine[];
   /**
@@ -73,19 +90,6 @@ const currencyNumbers: Readonly<Record<string, string>> = {
 /** How many payments are compared to decide whether a file's amounts are in cents. */
 const maxSample = 200;
 
-/**
- * Where the columns are in a provider's statement file: the index of each, or -1 if it is missing. `width` is
- * the number of columns.
- */
-interface StatementLayout {
-  readonly width: number;
-  readonly amount: number;
-  readonly refunded: number;
-  readonly state: number;
-  readonly directions: readonly number[];
-  readonly currency: number;
-}
-
 /** Parses a statement. Returns undefined if no header row is found. */
 export function readStatement(
   sheetRows: readonly SheetRow[],
@@ -97,17 +101,27 @@ export function readStatement(
   const headAt = above.findLastIndex(({ cells }) => isHeaderRow(cells, currency));
   const heads = sheetRows[headAt]?.cells;
   if (!heads) return undefined;
-  const layout = layoutOf(heads, currency);
-  const rows = sheetRows
-    .slice(headAt + 1)
-    .filter(({ cells }) => cells[layout.amount] || cells.some((cell) => paymentIdPattern.test(cell)));
-  const ours = rows.filter((row) => findPaymentId(row) !== undefined);
-  const inCents = isInCents(ours, heads, layout, context);
+  const fields = mapHeaders(heads, currency);
+  for (const { cells } of sheetRows) {
+    const place = cells.findIndex((cell) => paymentIdPattern.test(cell));
+    if (place >= 0 && place < heads.length) fields[place] ??= "payment";
+  }
+  const table = buildImportTable(sheetRows, { rules, headAt, fields });
+  const {
+    ours = [],
+    others = [],
+    remarks = [],
+  } = Object.groupBy(table.rows, (row) =>
+    findPaymentId(row) ? "ours" : row.cells[fields.indexOf("amount")] ? "others" : "remarks",
+  );
+  const inCents = isInCents(ours, heads, fields.indexOf("amount"), context);
   const lines = new Map<string, StatementLine>();
-  const refused: RefusedCell<StatementProblem>[] = [];
+  const refused: RefusedCell<StatementProblem>[] = others.flatMap(
+    (row) => listDamagedCells(table, row).find(({ field }) => field === "payment") ?? [],
+  );
   for (const row of ours) {
     const payment = findPaymentId(row) ?? "";
-    const parsed = readRow(row, layout, currency, inCents);
+    const parsed = readRow(table, row, currency, inCents);
     if (parsed === "unpaid") continue;
     if ("why" in parsed) refused.push(parsed);
     lines.set(
@@ -115,7 +129,13 @@ export function readStatement(
       addRow(lines.get(payment) ?? { payment }, "why" in parsed ? { isUnclear: true } : parsed),
     );
   }
-  return { lines: [...lines.values()], refused, others: rows.length - ours.length, inCents };
+  return {
+    table: { ...table, titles: [...table.titles, ...remarks] },
+    lines: [...lines.values()],
+    refused: refused.toSorted((a, b) => a.row - b.row),
+    others: others.length,
+    inCents,
+  };
 }
 
 const findPaymentId = ({ cells }: SheetRow): string | undefined =>
@@ -123,21 +143,20 @@ const findPaymentId = ({ cells }: SheetRow): string | undefined =>
 
 /** Says whether a row is the header. A summary line such as "Montant total: 35,00" is not. */
 const isHeaderRow = (cells: readonly string[], currency: string): boolean =>
-  layoutOf(cells, currency).amount >= 0 &&
+  mapHeaders(cells, currency).includes("amount") &&
   !cells.some((cell) => parseAmountCell(cell, currency) !== undefined);
 
-function layoutOf(heads: readonly string[], currency: string): StatementLayout {
+function mapHeaders(heads: readonly string[], currency: string): (StatementField | undefined)[] {
   const names = heads.map((head) => normalizeAmountHeader(head, currency));
   const place = (...forms: readonly RegExp[]): number =>
     forms.map((form) => names.findIndex((name) => form.test(name))).find((found) => found >= 0) ?? -1;
-  return {
-    width: heads.length,
-    amount: place(...amountHeads),
-    refunded: place(refundedHead),
-    state: place(...stateHeads),
-    directions: names.flatMap((name, i) => (directionHead.test(name) ? [i] : [])),
-    currency: place(currencyHead),
-  };
+  const fields = new Map<number, StatementField>([
+    [place(...stateHeads), "state"],
+    [place(...amountHeads), "amount"],
+    [place(refundedHead), "refunded"],
+    [place(currencyHead), "currency"],
+  ]);
+  return names.map((name, i) => (directionHead.test(name) ? "direction" : fields.get(i)));
 }
 
 /**
@@ -147,11 +166,11 @@ function layoutOf(heads: readonly string[], currency: string): StatementLayout {
 function isInCents(
   rows: readonly SheetRow[],
   heads: readonly string[],
-  layout: StatementLayout,
+  place: number,
   { currency, amountHere }: StatementContext,
 ): boolean {
-  const amounts = rows.map((row) => row.cells[layout.amount] ?? "");
-  const head = heads[layout.amount] ?? "";
+  const amounts = rows.map((row) => row.cells[place] ?? "");
+  const head = heads[place] ?? "";
   if (amounts.some((cell) => /[.,]\d/.test(cell) || withoutCurrency(cell, currency) !== cell)) return false;
   if (/cent/i.test(head) || heads.includes("ENTETE")) return true;
   const sample = rows.slice(0, maxSample).map((row) => amountHere(findPaymentId(row) ?? ""));
@@ -173,8 +192,8 @@ function parseAmount(cell: string, currency: string, inCents: boolean): Money | 
 type RowAmounts = Omit<StatementLine, "payment">;
 
 function readRow(
+  table: StatementTable,
   { row, cells }: SheetRow,
-  layout: StatementLayout,
   currency: string,
   inCents: boolean,
 ): RowAmounts | RefusedCell<StatementProblem> | "unpaid" {
@@ -183,24 +202,26 @@ function readRow(
     why: problem,
     what: truncateCell(cellText),
   });
-  const cell = (place: number): string => cells[place] ?? "";
-  const extra = cells.slice(layout.width).find((each) => each !== "");
+  const allCells = (field: StatementField): string[] => cellsOfField(table, { row, cells }, field);
+  const cell = (field: StatementField): string => allCells(field)[0] ?? "";
+  const [damaged] = listDamagedCells(table, { row, cells });
+  if (damaged) return damaged;
+  const extra = cells.slice(table.width).find((each) => each !== "");
   if (extra !== undefined) return refuse("extra-cells", extra);
-  const state = normalizeHeader(cell(layout.state));
-  if (layout.state >= 0 && !paidStatuses.test(state))
-    return unpaidStatuses.test(state) ? "unpaid" : refuse("bad-state", cell(layout.state));
-  const currencyCell = cell(layout.currency);
+  const state = normalizeHeader(cell("state"));
+  if (table.columns.some(({ field }) => field === "state") && !paidStatuses.test(state))
+    return unpaidStatuses.test(state) ? "unpaid" : refuse("bad-state", cell("state"));
+  const currencyCell = cell("currency");
   if (withoutCurrency(currencyCell, currency) !== "" && currencyCell !== currencyNumbers[currency])
     return refuse("currency", currencyCell);
-  const amount = parseAmount(cell(layout.amount), currency, inCents);
-  if (amount === undefined) return refuse("bad-credit", cell(layout.amount));
-  if (amount < 0 || layout.directions.some((place) => reversalTypes.test(normalizeHeader(cell(place)))))
+  const amount = parseAmount(cell("amount"), currency, inCents);
+  if (amount === undefined) return refuse("bad-credit", cell("amount"));
+  if (amount < 0 || allCells("direction").some((type) => reversalTypes.test(normalizeHeader(type))))
     return { refunded: money(Math.abs(amount)) };
   const whole = /^(refunded|remboursee?)$/.test(state) ? amount : money(0);
-  const refunded =
-    cell(layout.refunded) === "" ? whole : parseAmount(cell(layout.refunded), currency, inCents);
+  const refunded = cell("refunded") === "" ? whole : parseAmount(cell("refunded"), currency, inCents);
   return refunded === undefined
-    ? refuse("bad-credit", cell(layout.refunded))
+    ? refuse("bad-credit", cell("refunded"))
     : { amount, ...(refunded > 0 ? { refunded } : {}) };
 }
 

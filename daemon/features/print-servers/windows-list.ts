@@ -1,7 +1,17 @@
 // Parses the saved output of `Get-Printer` and `Get-PrinterPort` from a Windows print server: one or two
 // tables, as CSV or JSON. Pure.
+import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
 import { isJson } from "../../runtime/json-limits.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
+import {
+  buildImportTable,
+  cellsOfField,
+  type FieldRules,
+  type ImportTable,
+  parseTableRows,
+  type RefusedCell,
+  truncateCell,
+} from "../../runtime/sheets/table.ts";
 
 /** The reasons why a box cannot print to a Windows queue's printer. Each has a translated message. */
 export type WindowsSkipReason = "cable" | "file" | "announced" | "server";
@@ -29,7 +39,21 @@ const usedColumns = [
   "protocol",
 ] as const;
 type Column = (typeof usedColumns)[number];
-const isUsed = (name: string): boolean => (usedColumns as readonly string[]).includes(name);
+export type WindowsTable = ImportTable<Column>;
+
+const rules: FieldRules<Column> = {
+  identifying: {
+    name: "name",
+    portname: "name",
+    printerhostaddress: "code",
+    lprqueuename: "name",
+    lprqueue: "name",
+  },
+};
+const fieldOf = (head: string): Column | undefined =>
+  usedColumns.find((name) => name === head.trim().toLowerCase());
+const toTable = (rows: readonly SheetRow[], headAt = 0): WindowsTable =>
+  buildImportTable(rows, { rules, headAt, fields: rows[headAt]?.cells.map(fieldOf) ?? [] });
 
 /** A row's values by lower-case column name. */
 type Row = Readonly<Partial<Record<Column, string>>>;
@@ -38,50 +62,80 @@ type Row = Readonly<Partial<Record<Column, string>>>;
  * Converts spreadsheet rows. Several tables may follow each other, each with its own header; PowerShell 5
  * puts a `#TYPE` line first.
  */
-export function rowsOfSheet(sheet: readonly SheetRow[]): readonly Row[] {
-  const rows: Row[] = [];
-  let places: readonly (readonly [string, number])[] = [];
-  for (const { cells } of sheet) {
-    const lowerCase = cells.map((cell) => cell.trim().toLowerCase());
-    if (cells[0]?.startsWith("#TYPE")) continue;
-    if (
-      lowerCase.includes("name") &&
-      (lowerCase.includes("portname") || lowerCase.includes("printerhostaddress"))
-    )
-      places = [...new Map(lowerCase.map((head, i) => [head, i]))].filter(([head]) => isUsed(head));
-    else rows.push(Object.fromEntries(places.map(([head, i]) => [head, cells[i]?.trim() ?? ""])));
+export function* tablesOfSheet(sheet: readonly SheetRow[]): LongWork<readonly WindowsTable[]> {
+  const rows = sheet.filter(({ cells }) => !cells[0]?.startsWith("#TYPE"));
+  const starts: number[] = [];
+  for (const [at, { cells }] of rows.entries()) {
+    const fields = cells.map(fieldOf);
+    if (fields.includes("name") && (fields.includes("portname") || fields.includes("printerhostaddress")))
+      starts.push(at);
+    yield;
   }
-  return rows;
+  return yield* mapInSteps([...starts.entries()], ([n, at]) =>
+    n === 0 ? toTable(rows.slice(0, starts[1]), at) : toTable(rows.slice(at, starts[n + 1])),
+  );
 }
+
+/** Each object of a JSON file has keys of its own, so it becomes a table of one row. */
+export const tablesOfObjects = (objects: readonly object[]): LongWork<readonly WindowsTable[]> =>
+  mapInSteps([...objects.entries()], ([at, object]) =>
+    toTable([
+      { row: 0, cells: Object.keys(object) },
+      { row: at + 1, cells: Object.entries(object).map(([key, value]) => toCell(key, value)) },
+    ]),
+  );
+
+/** A nested value is never used. It fills its cell so that its key is named as unused. */
+const toCell = (key: string, value: unknown): string =>
+  typeof value !== "object" ? String(value) : value === null || fieldOf(key) ? "" : "…";
 
 /**
  * Extracts the printer and port objects from JSON, even if nested. Returns undefined if the text is not JSON.
  */
-export function rowsOfJson(text: string): readonly Row[] | undefined {
+export function objectsOfJson(text: string): readonly object[] | undefined {
   if (!isJson(text)) return undefined;
   try {
-    return collectRows(JSON.parse(text), 3);
+    return collectObjects(JSON.parse(text), 3);
   } catch {
     return undefined;
   }
 }
 
-function collectRows(value: unknown, depth: number): readonly Row[] {
+function collectObjects(value: unknown, depth: number): readonly object[] {
   if (typeof value !== "object" || value === null || depth < 0) return [];
-  if (Array.isArray(value)) return value.flatMap((each) => collectRows(each, depth - 1));
+  if (Array.isArray(value)) return value.flatMap((each) => collectObjects(each, depth - 1));
   const fields = Object.entries(value);
   if (!fields.some(([name]) => name.toLowerCase() === "name"))
-    return fields.flatMap(([, each]) => collectRows(each, depth - 1));
-  return [
-    Object.fromEntries(
-      fields.flatMap(([name, each]) =>
-        isPlain(each) && isUsed(name.toLowerCase()) ? [[name.toLowerCase(), String(each)]] : [],
-      ),
-    ),
-  ];
+    return fields.flatMap(([, each]) => collectObjects(each, depth - 1));
+  return [value];
 }
 
-const isPlain = (value: unknown): boolean => ["string", "number", "boolean"].includes(typeof value);
+/** Reads the rows of printers and of ports. A port may have its printer's name. */
+export function* parseWindowsRows(tables: readonly WindowsTable[]) {
+  const rows: Row[] = [];
+  const refused: RefusedCell<string>[] = [];
+  const rowsByName = new Map<string, number>();
+  const nameOf = ({ name, portname }: Row): string => `${portname ? "printer" : "port"} ${name}`;
+  for (const table of tables) {
+    const read = yield* parseTableRows(table, (row) => parseRow(table, row), nameOf, rowsByName);
+    rows.push(...read.items);
+    refused.push(...read.refused);
+  }
+  return { rows, refused };
+}
+
+function parseRow(table: WindowsTable, each: SheetRow): Row | RefusedCell<string> {
+  const values: Row = Object.fromEntries(
+    usedColumns.flatMap((field) =>
+      cellsOfField(table, each, field)
+        .slice(0, 1)
+        .map((cell) => [field, cell.trim()]),
+    ),
+  );
+  if (!values.name) return { row: each.row, why: "unnamed", what: "" };
+  const lacksPort = !values.portname && table.columns.some(({ field }) => field === "portname");
+  return lacksPort ? { row: each.row, why: "no-port", what: truncateCell(values.name) } : values;
+}
 
 /** Joins printer rows with their port rows, giving one queue per printer name. */
 export function toWindowsQueues(rows: readonly Row[]): readonly WindowsQueue[] {
@@ -107,17 +161,17 @@ export function toWindowsQueues(rows: readonly Row[]): readonly WindowsQueue[] {
 
 function addressOf(row: Row, port: Row): Pick<WindowsQueue, "uri" | "why"> {
   const { portname: name = "", drivername: driver = "" } = row;
-  const fieldOf = (field: Column): string => row[field] || port[field] || "";
+  const read = (field: Column): string => row[field] || port[field] || "";
   // Windows names standard TCP/IP ports after their address, as in IP_10.0.0.5 or 10.0.0.5_1.
   const [, named = ""] = /^(?:IP_)?(\d{1,3}(?:\.\d{1,3}){3})(?:_\d+)?$/i.exec(name) ?? [];
-  const host = fieldOf("printerhostaddress") || named;
+  const host = read("printerhostaddress") || named;
   if (host === "") return { why: reasonForMissingHost(name) };
   if (!/^[\w.-]+$|^[\da-f:]+$/i.test(host)) return { why: "server" };
   const at = host.includes(":") ? `[${host}]` : host;
-  const queue = fieldOf("lprqueuename") || fieldOf("lprqueue");
-  const number = Number(fieldOf("portnumber"));
+  const queue = read("lprqueuename") || read("lprqueue");
+  const number = Number(read("portnumber"));
   const takes = /pcl ?(?:6|xl)/i.test(driver) ? "?takes=PCLXL" : /pcl/i.test(driver) ? "?takes=PCL" : "";
-  if (/^(?:2|lpr)$/i.test(fieldOf("protocol")))
+  if (/^(?:2|lpr)$/i.test(read("protocol")))
     return /^[\w.~-]+$/.test(queue) ? { uri: `lpd://${at}/${queue}${takes}` } : { why: "server" };
   const isCustomPort = number > 0 && number < 65_536 && number !== 9100 && number !== 515;
   return { uri: `socket://${at}${isCustomPort ? `:${number}` : ""}${takes}` };

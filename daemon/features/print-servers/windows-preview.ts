@@ -4,12 +4,21 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { badInput, isRefusal } from "../../domain/refusal.ts";
 import { suggestUnusedName } from "../../domain/unused-name.ts";
-import { inTurns } from "../../runtime/event-loop.ts";
+import { describeRefusedRows, describeUnused, refuseUnusableList } from "../../http/refused-rows.ts";
+import { finishInTurns, inTurns } from "../../runtime/event-loop.ts";
 import { findJsonExcess, isJson } from "../../runtime/json-limits.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { openList } from "../../runtime/sheets/sheet-reader.ts";
+import type { ListFile } from "../../runtime/sheets/sheet.ts";
+import { findUnused } from "../../runtime/sheets/unused.ts";
 import { decodeText } from "../../runtime/text.ts";
 import { type Language, say } from "../../words/index.ts";
-import { rowsOfJson, rowsOfSheet, toWindowsQueues } from "./windows-list.ts";
+import {
+  objectsOfJson,
+  parseWindowsRows,
+  tablesOfObjects,
+  tablesOfSheet,
+  toWindowsQueues,
+} from "./windows-list.ts";
 
 /** Windows advises a few thousand queues for one server at most. Each has a port. */
 const maxQueues = 5_000;
@@ -18,16 +27,20 @@ const maxRows = 4 * maxQueues;
 const maxJsonValues = 500_000;
 
 const tooLarge = badInput("file", "too-many-queues");
+const noSheet: ListFile = { sheets: [], hiddenSheets: [], sheet: 1, rows: [] };
 
 export async function previewWindowsQueues(core: Core, bytes: Uint8Array, language: Language) {
   const text = decodeText(bytes);
   if (isJson(text) && findJsonExcess(text, maxJsonValues) !== undefined) return tooLarge;
-  const listed = rowsOfJson(text) ?? (await sheetRows(core, bytes));
-  if (isRefusal(listed)) return listed;
-  if (listed.length > maxRows) return tooLarge;
-  const found = toWindowsQueues(listed);
+  const objects = objectsOfJson(text);
+  const sheet = objects ? noSheet : await openList([bytes], core.clock);
+  if (isRefusal(sheet)) return sheet;
+  if ((objects ?? sheet.rows).length > maxRows) return tooLarge;
+  const tables = await finishInTurns(objects ? tablesOfObjects(objects) : tablesOfSheet(sheet.rows));
+  const { rows, refused } = await finishInTurns(parseWindowsRows(tables));
+  const found = toWindowsQueues(rows);
   if (found.length > maxQueues) return tooLarge;
-  if (found.length === 0) return badInput("file", "no-print-server");
+  if (found.length === 0) return refuseUnusableList(language, refused, "no-print-server");
   const printers = core.accounting.query({ name: "printers" });
   const taken = new Set<string>(
     [...printers, ...core.accounting.query({ name: "queues" })].map(({ name }) => name),
@@ -46,15 +59,10 @@ export async function previewWindowsQueues(core: Core, bytes: Uint8Array, langua
       ...(why === undefined ? {} : { sentence: say(language, `windows-server.why.${why}`) }),
     });
   }
-  return { queues, ...defined({ lpdPort }) };
-}
-
-async function sheetRows({ clock }: Core, bytes: Uint8Array) {
-  const rows = await readSheetInWorker(toStream(bytes), clock);
-  if (typeof rows === "string") return badInput("file", `list-${rows}`);
-  return rows.length > maxRows ? tooLarge : rowsOfSheet(rows);
-}
-
-async function* toStream(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  yield bytes;
+  return {
+    queues,
+    ...defined({ lpdPort }),
+    refused: describeRefusedRows(language, "import.why", refused),
+    ...describeUnused(language, findUnused(sheet, tables)),
+  };
 }

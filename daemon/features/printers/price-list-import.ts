@@ -1,8 +1,10 @@
 // Parses a price list from another product or a spreadsheet: one price profile per row, with columns
 // recognised by their headers. Pure.
 import { defined } from "../../domain/defined.ts";
+import { finishAtOnce } from "../../domain/long-work.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import {
+  findFieldOf,
   isTotalLabel,
   normalizeAmountHeader,
   normalizeHeader,
@@ -13,12 +15,13 @@ import {
   buildImportTable,
   type CellProblem,
   cellsOfField,
-  findMisplacedCell,
+  type FieldRules,
+  findHeaderRow,
   type ImportTable,
-  maxHeaderSearchRows,
+  parseTableRows,
   type RefusedCell,
 } from "../../runtime/sheets/table.ts";
-import { priceFields } from "./routes/prices.ts";
+import type { priceFields } from "./routes/prices.ts";
 export type PriceField = (typeof priceFields)[number];
 
 const headersByField: Readonly<Record<PriceField, string>> = {
@@ -44,7 +47,7 @@ export interface ListedPrice {
 }
 
 /** The reasons for skipping a row. Each has a translated message. */
-export type PriceProblem = CellProblem | "no-name" | "no-price" | "bad-vat" | "a3-differs" | "twice";
+export type PriceProblem = CellProblem | "no-price" | "bad-vat" | "a3-differs";
 
 export interface PriceList {
   readonly table: ImportTable<PriceField>;
@@ -59,34 +62,28 @@ export function parsePriceList(
   chosen?: readonly (PriceField | undefined)[],
 ): PriceList {
   const fieldOf = (head: string): PriceField | undefined =>
-    priceFields.find((field) =>
-      headersByField[field].split(" ").includes(normalizeAmountHeader(head, currency).replace(/ttc$/, "")),
-    );
+    findFieldOf(headersByField, normalizeAmountHeader(head, currency).replace(/ttc$/, ""));
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
-  const known = rows
-    .slice(0, maxHeaderSearchRows)
-    .findIndex(({ cells }) => cells.filter(fieldOf).length >= 2 && !cells.some(isAmount));
+  const known = findHeaderRow(rows, fieldOf, isAmount);
   // If no header is recognised, the first row still counts as the header unless it contains an amount.
   const headAt = known >= 0 ? known : rows[0]?.cells.some(isAmount) ? -1 : 0;
   const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? [];
   // Flag an unmapped colour column, because without it colour would silently cost the same as black.
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     !fields.includes("color") && /colou?r|couleur/.test(normalizeHeader(head)) && cells.some(isAmount);
-  const table = buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
-  const prices = new Map<string, ListedPrice>();
-  const refused: RefusedCell<PriceProblem>[] = [];
-  for (const row of table.rows) {
-    const parsed =
-      findMisplacedCell(table, row, [...amountFields, "vat"]) ?? parsePriceRow(table, row, currency);
-    const before = "why" in parsed ? undefined : prices.get(parsed.name);
-    if ("why" in parsed) refused.push(parsed);
-    else if (before) refused.push({ row: row.row, why: "twice", what: String(before.row) });
-    else prices.set(parsed.name, parsed);
-  }
-  return { table, prices: [...prices.values()], refused };
+  const table = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  const { items: prices, refused } = finishAtOnce(
+    parseTableRows(
+      table,
+      (row) => parsePriceRow(table, row, currency),
+      ({ name }: ListedPrice) => name,
+    ),
+  );
+  return { table, prices, refused };
 }
 
 const amountFields = ["mono", "color", "a3", "a3Color", "sheet"] as const;
+const rules: FieldRules<PriceField> = { identifying: { name: "name" }, amounts: [...amountFields, "vat"] };
 
 function parsePriceRow(
   table: ImportTable<PriceField>,
@@ -97,7 +94,7 @@ function parsePriceRow(
   const cell = (field: PriceField): string => cellsOfField(table, each, field)[0] ?? "";
   const amount = (field: PriceField): Money | undefined => parseAmountCell(cell(field), currency);
   const name = toProfileName(cell("name"));
-  if (name === "") return { row, why: "no-name", what: "" };
+  if (name === "") return { row, why: "unnamed", what: "" };
   if (isTotalLabel(name)) return { row, why: "total", what: "" };
   const unread = amountFields.find((field) => cell(field) !== "" && (amount(field) ?? -1) < 0);
   const mono = amount("mono");

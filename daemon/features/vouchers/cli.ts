@@ -53,7 +53,7 @@ export const voucherCommands = noun({ name: "voucher", alias: "vouchers" }, [
       const lines = [
         say(dryRun ? "voucher.would" : "voucher.brought", { n: count }),
         `${say("import.voucher.sum")}: ${money(open)}`,
-        formatSkippedInput(say, value.problems, value.ignored),
+        formatSkippedInput(say, { ...value, refused: value.problems }),
       ];
       return { value, lines };
     },

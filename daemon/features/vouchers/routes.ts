@@ -3,7 +3,7 @@ import { z } from "zod";
 import { creditOrigins, newCreditOrigins } from "../../domain/money/credit-origin.ts";
 import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
 import { defineRoutes, usualSafeguards } from "../../http/route.ts";
-import { ignoredColumns, refusedRow } from "../../http/schemas/list-files.ts";
+import { columnChoice, listColumns, refusedRow, unusedFields } from "../../http/schemas/list-files.ts";
 import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
 import { dateOrders } from "../../runtime/sheets/cells.ts";
 import { voucherFields } from "./voucher-fields.ts";
@@ -36,16 +36,10 @@ const field = z.enum(voucherFields);
 export type VoucherFieldName = z.output<typeof field>;
 
 const listChoices = {
-  /**
-   * Names the field that each column of the imported file holds, comma-separated. For example,
-   * `,code,amount,ends` skips the first column. If absent, the column headings decide.
-   */
-  columns: z
-    .string()
-    .max(1000)
-    .regex(new RegExp(`^(${voucherFields.join("|")})?(,(${voucherFields.join("|")})?)*$`))
-    .transform((names) => names.split(",").map((name) => field.safeParse(name).data))
-    .exactOptional(),
+  columns: columnChoice(
+    field.options,
+    new RegExp(`^(${voucherFields.join("|")})?(,(${voucherFields.join("|")})?)*$`),
+  ),
   /** Order of day and month, for a list whose dates could be read in both ways. */
   dates: z.enum(dateOrders).exactOptional(),
 };
@@ -54,11 +48,11 @@ const listChoices = {
  * The parts of an imported file that were left out. `problems` has the file's first thousand refused rows,
  * each with its reason.
  */
-const skippedInputFields = { problems: z.array(refusedRow), refusedInAll: z.int(), ignored: ignoredColumns };
+const skippedInputFields = { problems: z.array(refusedRow), refusedInAll: z.int(), ...unusedFields };
 
 const listPreview = z
   .object({
-    columns: z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() })),
+    columns: listColumns(field),
     count: z.int(),
     total: moneyOut,
     /**

@@ -3,9 +3,8 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import type { VoucherBatch } from "../../domain/money/voucher.ts";
-import { describeRefusedRows } from "../../http/refused-rows.ts";
+import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
-import { ignoredColumns } from "../../runtime/sheets/table.ts";
 import type { Language } from "../../words/index.ts";
 import type { routes, VoucherBatchView } from "./routes.ts";
 import type { VoucherPlan } from "./voucher-import.ts";
@@ -14,10 +13,10 @@ import { finishInTurns } from "../../runtime/event-loop.ts";
 /** Limit on the groups of cards (same value and expiry) that an import preview lists. */
 const maxKindsShown = 50;
 
-export const describeSkippedInput = ({ table, refused }: VoucherPlan, language: Language) => ({
+export const describeSkippedInput = ({ unused, refused }: VoucherPlan, language: Language) => ({
   problems: describeRefusedRows(language, "import.voucher", refused),
   refusedInAll: refused.length,
-  ignored: ignoredColumns(table),
+  ...describeUnused(language, unused),
 });
 
 export function refuseEmptyList({ refused }: VoucherPlan, language: Language): Refusal {

@@ -3,12 +3,13 @@ import type { Accounting } from "../../accounting.ts";
 import type { Core } from "../../core.ts";
 import { dateAt } from "../../domain/calendar.ts";
 import { type Money, money } from "../../domain/money/money.ts";
-import { badInput, type Refusal } from "../../domain/refusal.ts";
+import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
 import { totalAmount } from "../../domain/sum.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import { readSheetInWorker } from "../../runtime/sheets/sheet-reader.ts";
+import { openList } from "../../runtime/sheets/sheet-reader.ts";
 import type { ImportTable, RefusedCell } from "../../runtime/sheets/table.ts";
+import { findUnused, type UnusedParts } from "../../runtime/sheets/unused.ts";
 import { voucherIndex } from "./code-derivation.ts";
 import {
   type ListedVoucher,
@@ -26,6 +27,7 @@ interface VoucherImportParts extends Pick<Core, "clock" | "currency" | "zone"> {
 
 export interface VoucherPlan {
   readonly table: ImportTable<VoucherField>;
+  readonly unused: UnusedParts;
   /** The vouchers that do not exist yet. */
   readonly cards: readonly ListedVoucher[];
   readonly total: Money;
@@ -37,9 +39,9 @@ export async function planVoucherImport(
   file: AsyncIterable<Uint8Array>,
   choices: Omit<VoucherChoices, "currency" | "today">,
 ): Promise<VoucherPlan | Refusal> {
-  const rows = await readSheetInWorker(file, clock);
-  if (typeof rows === "string") return badInput("file", `list-${rows}`);
-  const list = await readVoucherList(rows, { ...choices, currency, today: dateAt(clock.now(), zone) });
+  const sheet = await openList(file, clock);
+  if (isRefusal(sheet)) return sheet;
+  const list = await readVoucherList(sheet.rows, { ...choices, currency, today: dateAt(clock.now(), zone) });
   if (list.cards.length > maxVouchersPerBatch)
     return badInput("vouchers", "too-many", { n: maxVouchersPerBatch });
   const areKnown = await mapInTurns(list.cards, ({ code }) =>
@@ -52,5 +54,7 @@ export async function planVoucherImport(
     ...[...known].map(({ row }) => ({ row, why: "known", what: "" }) as const),
   ];
   const total = money(totalAmount(cards));
-  return { table: list.table, cards, total, refused: refused.toSorted((a, b) => a.row - b.row) };
+  const { table } = list;
+  const unused = findUnused(sheet, [table]);
+  return { table, unused, cards, total, refused: refused.toSorted((a, b) => a.row - b.row) };
 }

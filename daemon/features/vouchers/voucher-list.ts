@@ -4,8 +4,8 @@ import type { Money } from "../../domain/money/money.ts";
 import { normalizeVoucherCode } from "../../domain/money/voucher-code.ts";
 import {
   type DateOrder,
+  findFieldOf,
   inferDateOrder,
-  isScientificNotation,
   isTotalLabel,
   looksLikeDay,
   normalizeAmountHeader,
@@ -13,6 +13,7 @@ import {
   parseAmountCell,
   parseDateCell,
   parseYesNoCell,
+  unwrapCode,
 } from "../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
 import {
@@ -20,14 +21,15 @@ import {
   type CellProblem,
   cellsInColumn,
   cellsOfField,
-  findMisplacedCell,
+  type FieldRules,
+  findUnsoundCell,
   type ImportTable,
   maxHeaderSearchRows,
   type RefusedCell,
   truncateCell,
 } from "../../runtime/sheets/table.ts";
 import { rowsInTurns } from "../../runtime/sheets/rows-in-turns.ts";
-import { type VoucherField, voucherFields } from "./voucher-fields.ts";
+import type { VoucherField } from "./voucher-fields.ts";
 
 const headersByField: Readonly<Record<VoucherField, string>> = {
   code: "code cardnumber cardno card voucher vouchercode vouchernumber topupcard topupcardnumber numerodecarte numerocarte nodecarte ncarte nocarte carte coderecharge codederecharge",
@@ -46,6 +48,11 @@ const frenchHead =
   /^(valeur|montant|numerodecarte|numerocarte|carte|fin|datede.*|valable.*|validite|echeance)$/;
 const creationHead = /creat|^cree|issued|emis|generat|print|imprim|start|debut|from/;
 
+const rules: FieldRules<VoucherField> = {
+  identifying: { code: "code" },
+  amounts: ["code", "amount", "ends"],
+};
+
 export interface ListedVoucher {
   readonly row: number;
   readonly code: string;
@@ -58,7 +65,6 @@ export interface ListedVoucher {
 export type VoucherProblem =
   | CellProblem
   | "bad-code"
-  | "spoilt-card"
   | "no-value"
   | "bad-day"
   | "either-day"
@@ -133,9 +139,7 @@ function voucherTable(
 ): ImportTable<VoucherField> {
   const fieldsOf = (cells: readonly string[]): (VoucherField | undefined)[] => {
     const names = cells.map((cell) => normalizeAmountHeader(cell, currency));
-    const found = names.map((name) =>
-      voucherFields.find((field) => headersByField[field].split(" ").includes(name)),
-    );
+    const found = names.map((name) => findFieldOf(headersByField, name));
     return found.includes("code")
       ? found
       : found.map((field, i) => (vagueCodeHead.test(names[i] ?? "") ? "code" : field));
@@ -150,7 +154,7 @@ function voucherTable(
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
     (!fields.includes("amount") && cells.some((cell) => parseAmountCell(cell, currency) !== undefined)) ||
     (!fields.includes("ends") && cells.some(looksLikeDay) && !creationHead.test(normalizeHeader(head)));
-  return buildImportTable(rows, { headAt, fields, isChosen: chosen !== undefined, isSuspect });
+  return buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
 }
 
 /**
@@ -207,11 +211,10 @@ function readCard(
     why: problem,
     what: truncateCell(detail),
   });
-  const code = cell("code");
+  const code = unwrapCode(cell("code"));
   if (!isCode(code) && each.cells.some(isTotalLabel)) return refuse("total");
-  const misplaced = findMisplacedCell(table, each, ["code", "amount", "ends"]);
-  if (misplaced) return misplaced;
-  if (isScientificNotation(code)) return refuse("spoilt-card", code);
+  const unsound = findUnsoundCell(table, each);
+  if (unsound) return unsound;
   if (!isCode(code)) return refuse("bad-code", code);
   const isUsed = cell("usedBy") !== "" || isUsedUp(cell("used"), table);
   if (isUsed === undefined) return refuse("bad-answer", cell("used"));

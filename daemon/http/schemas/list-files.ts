@@ -1,4 +1,4 @@
-// Schemas for the part of an import's response that reports which spreadsheet rows and columns were left out.
+// Schemas that all imports share: the columns of a list, and what was left out of it.
 import { z } from "zod";
 import { note } from "../route.ts";
 
@@ -9,7 +9,7 @@ export const refusedRow = z.object({
   why: z.string(),
 });
 
-export const ignoredColumns = z
+const ignored = z
   .array(z.string())
   .meta(
     note(
@@ -17,3 +17,29 @@ export const ignoredColumns = z
       "Colonnes remplies qui sont ignorées, par en-tête ou numéro",
     ),
   );
+
+export const unusedSentences = z
+  .array(z.string())
+  .meta(
+    note(
+      "Sentences that name the sheets, columns and rows of the file that are not used",
+      "Phrases qui nomment les feuilles, colonnes et lignes du fichier qui ne sont pas utilisées",
+    ),
+  );
+
+export const unusedFields = { ignored, unused: unusedSentences };
+
+export const listColumns = <Field extends z.ZodEnum>(field: Field) =>
+  z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() }));
+
+/** Names the field of each column, in order, such as `login,name,,card`. Without it, the headers decide. */
+export const columnChoice = <Field extends string>(
+  fields: readonly Field[],
+  form = /^[A-Za-z0-9]*(,[A-Za-z0-9]*)*$/,
+) =>
+  z
+    .string()
+    .max(1000)
+    .regex(form)
+    .transform((text) => text.split(",").map((name) => fields.find((field) => field === name)))
+    .exactOptional();

@@ -48,6 +48,13 @@ export function normalizeAmountHeader(head: string, currency: string): string {
   return normalizeHeader(bare === head.trim() ? head : bare.replace(/\b(en|in)\W*$/i, ""));
 }
 
+/** Finds the field of a header. `headers` has the normalised headers of each field, with spaces between them. */
+export const findFieldOf = <Field extends string>(
+  headers: Readonly<Record<Field, string>>,
+  name: string,
+): Field | undefined =>
+  (Object.keys(headers) as Field[]).find((field) => headers[field].split(" ").includes(name));
+
 /** Parses an amount. Returns undefined if it is invalid, ambiguous or in another currency. */
 export function parseAmountCell(cell: string, currency: string): Money | undefined {
   // Accountants write a debt as (2.25) or 2.25-.
@@ -58,8 +65,8 @@ export function parseAmountCell(cell: string, currency: string): Money | undefin
 /** Says whether a cell is a PIN: 4 to 16 digits. */
 export const isPin = (cell: string): boolean => /^\d{4,16}$/.test(cell);
 
-/** Says whether a spreadsheet has turned a long number into `4,56E+15`, and lost its digits. */
-export const isScientificNotation = (cell: string): boolean => /^\d([.,]\d+)?e\+?\d+$/i.test(cell);
+/** Removes what protects a code from a spreadsheet: the formula `="00123"`, or the apostrophe of `'00123`. */
+export const unwrapCode = (cell: string): string => cell.replace(/^="(.*)"$|^'([^']*)$/, "$1$2");
 
 const yes =
   /^(oui|o|yes|y|1|x|true|vrai|on|actif|active|activee?|enabled|limitee?s?|limited|restreinte?s?|restricted)$/;

@@ -2,12 +2,22 @@
 // responsive.
 import { on } from "node:events";
 import { Worker } from "node:worker_threads";
+import { badInput, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../clock.ts";
 import { yieldToEventLoop } from "../event-loop.ts";
 import { holdHeapGrowth } from "../memory.ts";
 import { maxUploadBytes, type SheetProblem, SheetRefused } from "./sheet-limits.ts";
-import { collectRows, isWorkbook, type SheetChoice, type SheetRow } from "./sheet.ts";
+import {
+  collectRows,
+  isWorkbook,
+  type ListFile,
+  type SheetChoice,
+  type SheetNames,
+  type SheetRow,
+} from "./sheet.ts";
 import type { SheetMessage } from "./sheet-thread.ts";
+
+type Upload = AsyncIterable<Uint8Array> | readonly Uint8Array[];
 
 const timeoutMs = 60_000;
 /** The thread holds one slice of the file and its rows at a time. */
@@ -17,9 +27,7 @@ const resourceLimits = { maxOldGenerationSizeMb: 48, maxYoungGenerationSizeMb: 6
 let lastWorker: Promise<unknown> = Promise.resolve();
 
 /** Collects an upload into memory of its own, up to the size limit. */
-export async function readUploadBytes(
-  file: AsyncIterable<Uint8Array>,
-): Promise<Uint8Array<ArrayBuffer> | "too-large"> {
+export async function readUploadBytes(file: Upload): Promise<Uint8Array<ArrayBuffer> | "too-large"> {
   // Pages that are never written take no memory, and each chunk can be freed as soon as it is copied.
   const bytes = Buffer.alloc(maxUploadBytes);
   let length = 0;
@@ -31,9 +39,49 @@ export async function readUploadBytes(
   return bytes.subarray(0, length);
 }
 
+/** Reads the first sheet with content of an uploaded list, or refuses the file. */
+export async function openList(file: Upload, clock: Clock): Promise<ListFile | Refusal> {
+  const found = await findSheet(file, clock);
+  return typeof found === "string" ? badInput("file", `list-${found}`) : found;
+}
+
+interface SheetSearch {
+  /** The operator's choice, from 1. */
+  readonly sheet?: number | undefined;
+  /** Says how likely the rows are to be the list, since a workbook may begin with a cover sheet. */
+  readonly rate?: (rows: readonly SheetRow[]) => number;
+}
+
+/** The rating that ends the search. */
+export const certainSheet = Number.POSITIVE_INFINITY;
+const maxSearchedSheets = 5;
+
+/** Reads the chosen sheet, or else the one that is rated best. */
+export async function findSheet(
+  file: Upload,
+  clock: Clock,
+  { sheet: chosen, rate = () => certainSheet }: SheetSearch = {},
+): Promise<ListFile | SheetProblem> {
+  const bytes = await readUploadBytes(file);
+  if (bytes === "too-large") return bytes;
+  let names: SheetNames = { sheets: [], hiddenSheets: [] };
+  const read = (sheet: number): Promise<readonly SheetRow[] | SheetProblem> =>
+    readSheetInWorker([bytes], clock, { place: sheet - 1, onSheets: (found) => (names = found) });
+  let sheet = chosen ?? 1;
+  let rows = await read(sheet);
+  const last = chosen === undefined ? Math.min(names.sheets.length, maxSearchedSheets) : 0;
+  let best = rows === "empty" ? 0 : last > 1 && typeof rows !== "string" ? rate(rows) : certainSheet;
+  for (let next = 2; next <= last && best < certainSheet; next++) {
+    const other = await read(next);
+    const rating = typeof other === "string" ? 0 : rate(other);
+    if (rating > best) [rows, sheet, best] = [other, next, rating];
+  }
+  return typeof rows === "string" ? rows : { ...names, sheet, rows };
+}
+
 /** Parses a file into rows in a worker thread, or returns why it is not read. */
 export async function readSheetInWorker(
-  file: AsyncIterable<Uint8Array>,
+  file: Upload,
   clock: Clock,
   choice: SheetChoice = {},
 ): Promise<readonly SheetRow[] | SheetProblem> {
@@ -70,7 +118,7 @@ async function* receiveBatches(
       if (message === "end") return;
       if (typeof message === "string") throw new SheetRefused(message);
       if ("sheets" in message) {
-        onSheets?.(message.sheets);
+        onSheets?.(message);
         continue;
       }
       worker.postMessage("next");

@@ -4,13 +4,9 @@ import { once } from "node:events";
 import { type MessagePort, parentPort, workerData } from "node:worker_threads";
 import { readRowBatches } from "./sheet-parser.ts";
 import { problemOf, type SheetProblem } from "./sheet-limits.ts";
-import type { SheetRow } from "./sheet.ts";
+import type { SheetNames, SheetRow } from "./sheet.ts";
 
-export type SheetMessage =
-  | readonly SheetRow[]
-  | SheetProblem
-  | "end"
-  | { readonly sheets: readonly string[] };
+export type SheetMessage = readonly SheetRow[] | SheetProblem | "end" | SheetNames;
 
 const port = parentPort as MessagePort;
 const send = (message: SheetMessage): void => port.postMessage(message);
@@ -18,7 +14,7 @@ const send = (message: SheetMessage): void => port.postMessage(message);
 const { bytes, place } = workerData as { readonly bytes: Uint8Array; readonly place: number };
 
 try {
-  for await (const batch of readRowBatches(bytes, { place, onSheets: (sheets) => send({ sheets }) })) {
+  for await (const batch of readRowBatches(bytes, { place, onSheets: send })) {
     send(batch);
     await once(port, "message");
   }

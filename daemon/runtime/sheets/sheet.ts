@@ -18,8 +18,22 @@ export interface SheetRow {
 export interface SheetChoice {
   /** Its place among the visible sheets of cells, from 0. */
   readonly place?: number;
-  /** Receives the names of those sheets. */
-  readonly onSheets?: (names: readonly string[]) => void;
+  /** Receives the names of the sheets. */
+  readonly onSheets?: (names: SheetNames) => void;
+}
+
+export interface SheetNames {
+  /** The visible sheets of cells. Empty if the file is no workbook. */
+  readonly sheets: readonly string[];
+  readonly hiddenSheets: readonly string[];
+}
+
+/** The sheet of a file that was read. */
+export interface ListFile extends SheetNames {
+  /** Its number among `sheets`, from 1. */
+  readonly sheet: number;
+  /** All its rows, with titles and headers. */
+  readonly rows: readonly SheetRow[];
 }
 
 // What V8 takes for a row with its array, for a place in that array, and for a string apart from its text.

@@ -39,7 +39,7 @@ export async function findWorkbookParts(
   await readRelationships(find("_rels/.rels"), "", ({ kind, name }) => {
     if (kind === "officeDocument") workbook = name;
   });
-  const { titles, firstYear } = await readSheetList(requirePart(find(workbook)));
+  const { titles, hiddenSheets, firstYear } = await readSheetList(requirePart(find(workbook)));
   const { dir, base } = posix.parse(workbook);
   const names = new Map<string, string>();
   const worksheets = new Map<string, string>();
@@ -48,7 +48,7 @@ export async function findWorkbookParts(
     else if (kind === "worksheet" && titles.has(id) && !worksheets.has(id)) worksheets.set(id, name);
   });
   const sheets = [...titles].filter(([id]) => worksheets.has(id));
-  onSheets?.(sheets.map(([, title]) => title));
+  onSheets?.({ sheets: sheets.map(([, title]) => title), hiddenSheets });
   if (place > 0 && place >= sheets.length) throw new SheetRefused("empty");
   return {
     sheet: requirePart(find(worksheets.get(sheets[place]?.[0] ?? ""))),
@@ -64,10 +64,16 @@ function requirePart(entry: ZipEntry | undefined): ZipEntry {
 }
 
 /** Finds the title of each visible sheet by its relationship, in order, and the year from which dates count. */
-async function readSheetList(
-  entry: ZipEntry,
-): Promise<{ readonly titles: ReadonlyMap<string, string>; readonly firstYear: FirstYear }> {
-  const found = { titles: new Map<string, string>(), firstYear: 1900 as FirstYear };
+async function readSheetList(entry: ZipEntry): Promise<{
+  readonly titles: ReadonlyMap<string, string>;
+  readonly hiddenSheets: readonly string[];
+  readonly firstYear: FirstYear;
+}> {
+  const found = {
+    titles: new Map<string, string>(),
+    hiddenSheets: [] as string[],
+    firstYear: 1900 as FirstYear,
+  };
   await readPart(entry, {
     open: (name, getAttributes) => {
       if (name === "workbookPr" && /^(?:1|true)$/.test(getAttributes()["date1904"] ?? ""))
@@ -75,8 +81,9 @@ async function readSheetList(
       if (name !== "sheet" || found.titles.size === maxSheets) return;
       const { state = "visible", name: title = "", ...others } = getAttributes();
       const id = Object.entries(others).find(([key]) => key.endsWith(":id"))?.[1] ?? "";
-      if (state === "visible" && id.length <= maxNameLength)
-        found.titles.set(id, decode(title.slice(0, maxTitleLength)));
+      const shown = decode(title.slice(0, maxTitleLength));
+      if (state === "visible" && id.length <= maxNameLength) found.titles.set(id, shown);
+      else if (found.hiddenSheets.length < maxSheets) found.hiddenSheets.push(shown);
     },
   });
   return found;

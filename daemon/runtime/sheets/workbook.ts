@@ -1,5 +1,6 @@
 // Parses a visible sheet of an XLSX file into rows, a slice at a time. Libraries for XLSX hold a whole sheet
 // in memory, several times over.
+import { findDamage } from "./damage.ts";
 import { maxColumns, maxLines, SheetRefused } from "./sheet-limits.ts";
 import type { SheetChoice, SheetRow } from "./sheet.ts";
 import {
@@ -113,9 +114,11 @@ function columnNumberOf(address: string): number {
   return column;
 }
 
-/** Writes a cell's value as text. The error of a formula, such as #N/A, counts as an empty cell. */
+/** Writes a cell's value as text. */
 function formatCell(value: string, { t: type = "n", s: style }: Attributes, workbook: Workbook): string {
-  if (value === "" || type === "e") return "";
+  if (value === "") return "";
+  // Newer versions of Excel have errors of their own, such as #BUSY!.
+  if (type === "e") return findDamage(value, "other") ? value : "#VALUE!";
   if (type === "s") return workbook.sharedText(Number(value));
   if (type === "str" || type === "inlineStr") return value;
   if (type === "b" && (value === "0" || value === "1")) return String(value === "1");

@@ -19,7 +19,7 @@ test("every type of workbook cell is read, with or without a reference, and shor
   const shared = "<si><r><t>Amé</t></r><r><rPr><b/></rPr><t>lie</t></r><rPh><t>guide</t></rPh></si>";
   assert.deepEqual(await readSheetRows(buildWorkbook(rows, shared)), [
     { row: 1, cells: ["Amélie", "a\rb & 😀", "", ""] },
-    { row: 3, cells: ["", "true", "", "<a>"] },
+    { row: 3, cells: ["", "true", "#N/A", "<a>"] },
     { row: 4, cells: ["0.3", "1.23e+15", "2027-01-31", ""] },
   ]);
 });

@@ -10,6 +10,7 @@ import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
+import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 
 type InvitationsResponse = Answer<"POST /api/v1/cluster/invitations">;
 
@@ -35,6 +36,8 @@ export function InvitationsPanel() {
       </Group>
       <ProblemNotice error={upload.error ?? revoke.error} />
       {upload.data && <CreatedInvitations invited={upload.data} />}
+      <UnusedInput unused={upload.data?.unused} />
+      <RefusedRows rows={upload.data?.refused ?? []} />
       {data?.boxes.map(({ name, place, until }) => (
         <Group key={name} justify="space-between" wrap="nowrap">
           <div>

@@ -12,14 +12,7 @@ import { useFields } from "../../shared/fields.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
-
-interface CounterImportResult {
-  readonly pages: number;
-  readonly unknown: readonly string[];
-  readonly unreadColumns?: readonly string[];
-  readonly unreadCodes?: readonly string[];
-  readonly repeat?: true;
-}
+import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 
 /** At most this many codes are listed by name; the rest are only counted. */
 const maxListed = 5;
@@ -83,20 +76,14 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
           })}
         </Text>
       )}
-      {data && <UnreadableEntries answer={data} />}
+      {data?.unreadColumns && (
+        <ErrorAlert>
+          {say("admin.copier.codes.unreadColumns", { list: data.unreadColumns.join(", ") })}
+        </ErrorAlert>
+      )}
+      <UnusedInput unused={data?.unused} />
+      <RefusedRows rows={data?.refused ?? []} />
       <ProblemNotice error={error} />
     </Stack>
   );
-}
-
-/** Lists the columns and codes in the uploaded file that the box could not read. */
-function UnreadableEntries({ answer }: { readonly answer: CounterImportResult }) {
-  const { say } = useWords();
-  return (["unreadColumns", "unreadCodes"] as const).map((kind) => {
-    const names = answer[kind] ?? [];
-    const list = [...names.slice(0, maxListed), ...(names.length > maxListed ? ["…"] : [])].join(", ");
-    return (
-      names.length > 0 && <ErrorAlert key={kind}>{say(`admin.copier.codes.${kind}`, { list })}</ErrorAlert>
-    );
-  });
 }

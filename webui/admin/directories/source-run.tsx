@@ -12,6 +12,7 @@ import { collatorOf } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
+import { UnusedInput } from "../parts/list-preview.tsx";
 
 /**
  * Returns the status colour for a user source, such as a directory, from its last sync and whether it is
@@ -124,7 +125,7 @@ function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
           <NameList names={names} n={n} />
         </div>
       ))}
-      {preview.unreadSheets && <Text size="sm">{preview.unreadSheets}</Text>}
+      <UnusedInput unused={preview.unused} />
       <RejectedUsers refused={refused} />
     </Stack>
   );
@@ -188,7 +189,7 @@ function LastRunRejections({ source: { name, run } }: { readonly source: SourceV
   });
   return (
     <>
-      {run?.unreadSheets && <Text size="sm">{run.unreadSheets}</Text>}
+      <UnusedInput unused={run?.unused} />
       <RejectedUsers refused={data?.refused ?? []} />
     </>
   );

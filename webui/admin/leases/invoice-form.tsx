@@ -21,6 +21,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { type Language, useWords } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { UnusedInput } from "../parts/list-preview.tsx";
 
 const figureNames = ["oldIndex", "newIndex", "clicks", "charged"] as const;
 type FigureName = (typeof figureNames)[number];
@@ -222,7 +223,7 @@ function PriceFields({ form }: { readonly form: Fields<Values> }) {
   );
 }
 
-function WhatWasRead({ draft: { sources, problems } }: { readonly draft: InvoiceDraft }) {
+function WhatWasRead({ draft: { sources, problems, unused } }: { readonly draft: InvoiceDraft }) {
   const { say } = useWords();
   const list = (lines: readonly string[]) => (
     <Text fz={13} style={{ whiteSpace: "pre-line", overflowWrap: "anywhere" }}>
@@ -237,6 +238,7 @@ function WhatWasRead({ draft: { sources, problems } }: { readonly draft: Invoice
         </Alert>
       )}
       {problems.length > 0 && <Alert color="yellow">{list(problems)}</Alert>}
+      <UnusedInput unused={unused} />
     </>
   );
 }

@@ -10,7 +10,7 @@ import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { quotaSpans } from "../who-may-what/quotas.tsx";
-import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
+import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 
@@ -113,6 +113,7 @@ function ImportSummary({
       <Text fw={550} role="status">
         {hasNoChanges ? say("import.accounts.nothing") : counts.join(" · ")}
       </Text>
+      <UnusedInput unused={preview.unused} />
       <RefusedRows rows={refused} />
       <ProblemNotice error={bringIn.error} />
       <Group>

@@ -7,6 +7,7 @@ import { downloadCsv } from "../../shared/download.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { UnusedInput } from "../parts/list-preview.tsx";
 
 const fields = [
   "lastName",
@@ -70,7 +71,7 @@ export function ModelListLink() {
 
 export function ListReading(props: ReadingProps) {
   const { say } = useWords();
-  const { layout, needsColumns, unreadEnds, columns, ignored } = props.preview;
+  const { layout, needsColumns, unreadEnds, columns, unused } = props.preview;
   // The columns of a known product need no look, and would push the people out of sight.
   const [isOpen, setOpen] = useState(!layout && columns.length <= maxOpenColumns);
   const showsAll = isOpen || needsColumns || unreadEnds !== undefined || props.query.columns !== undefined;
@@ -90,14 +91,12 @@ export function ListReading(props: ReadingProps) {
               .flatMap(({ head, field }) => (field ? `${head} → ${say(`import.field.${field}`)}` : []))
               .join(" · ")}
           </Text>
-          {ignored.length > 0 && (
-            <Hint lineClamp={2}>{say("import.ignored", { columns: ignored.join(", ") })}</Hint>
-          )}
           <Button variant="default" size="xs" mt="xs" onClick={() => setOpen(true)}>
             {say("import.columns.change")}
           </Button>
         </div>
       )}
+      <UnusedInput unused={unused} />
       <ListOptions {...props} showsAll={showsAll} />
     </>
   );
@@ -182,7 +181,6 @@ function ListOptions({ preview, query, change, showsAll }: ReadingProps & { read
       {sheets && (
         <SelectField
           label={say("import.sheet")}
-          description={say("import.sheet.hint")}
           value={query.sheet ?? String(sheet)}
           data={sheets.map((label, i) => ({ value: String(i + 1), label }))}
           // The other choices were made for the rows and columns of the former sheet.

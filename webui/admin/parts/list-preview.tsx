@@ -1,4 +1,4 @@
-// Shared parts of an import preview: the editable column mapping, and the rejected rows.
+// Shared parts of an import preview: the editable column mapping, and what is left out of the list.
 import { Alert, SimpleGrid, Stack, Text } from "@mantine/core";
 import { SelectField } from "../../shared/select-field.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -33,6 +33,21 @@ export function ListColumns<Field extends string>({ columns, fields, labelOf, ch
         />
       ))}
     </SimpleGrid>
+  );
+}
+
+/** Names the sheets, columns and rows of a file that are not used. */
+export function UnusedInput({ unused = [] }: { readonly unused: readonly string[] | undefined }) {
+  if (unused.length === 0) return null;
+  return (
+    <Text
+      size="sm"
+      mah={120}
+      tabIndex={0}
+      style={{ whiteSpace: "pre-line", overflowWrap: "anywhere", overflowY: "auto" }}
+    >
+      {unused.join("\n")}
+    </Text>
   );
 }
 

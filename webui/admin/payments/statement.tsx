@@ -11,7 +11,7 @@ import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { RefusedRows } from "../parts/list-preview.tsx";
+import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 
 /** Shows one upload button per contract, because each provider has its own statement file. */
@@ -68,7 +68,7 @@ export function StatementReconciliation() {
   );
 }
 
-function Comparison({ lines, total, differences, refused, others, inCents }: StatementComparison) {
+function Comparison({ lines, total, differences, refused, unused, others, inCents }: StatementComparison) {
   const words = useWords();
   const { say, money } = words;
   const verdict =
@@ -94,6 +94,7 @@ function Comparison({ lines, total, differences, refused, others, inCents }: Sta
           ))}
         </List>
       </Alert>
+      <UnusedInput unused={unused} />
       <RefusedRows rows={refused} />
     </>
   );

@@ -21,6 +21,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { queueModes } from "../printers/queue-form.tsx";
 import { settingUrl } from "../parts/urls.ts";
+import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 
 interface Preview {
   readonly queues: readonly WindowsQueueView[];
@@ -53,6 +54,8 @@ export function WindowsServer() {
         </>
       )}
       <ProblemNotice error={error} />
+      <UnusedInput unused={data?.unused} />
+      <RefusedRows rows={data?.refused ?? []} />
       {data && <QueueSelection preview={data} />}
     </Stack>
   );

@@ -8,7 +8,7 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
+import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { formatFactor } from "./price-factors.ts";
 import { pricesQuery } from "./queries.ts";
@@ -49,6 +49,7 @@ export function PriceImport({ close }: { readonly close: () => void }) {
             labelOf={(field) => say(`import.price.${field}`)}
             choose={(chosen) => mutate({ file: list, chosen })}
           />
+          <UnusedInput unused={data.unused} />
           <ImportSummary preview={data} close={close} />
         </>
       )}

@@ -9,7 +9,7 @@ import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
-import { ListColumns, RefusedRows } from "../parts/list-preview.tsx";
+import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 
 const fields = ["code", "amount", "ends", "used", "usedBy"] as const satisfies readonly VoucherFieldName[];
@@ -80,6 +80,7 @@ export function VoucherImport() {
         />
       )}
       {preview.count > 0 && <VoucherTotals preview={preview} />}
+      <UnusedInput unused={preview.unused} />
       <RefusedRows rows={preview.problems} count={preview.refusedInAll} />
       <CreditOriginInput
         label={say("voucher.origin")}

@@ -1,6 +1,7 @@
 // API routes that invite boxes from a list of names and places, with one join token for each.
 import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
+import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
 import { text, time } from "../../../http/schemas/shapes.ts";
 
 const invitedBox = z.object({ name: z.string(), place: z.string().exactOptional() });
@@ -26,7 +27,12 @@ export const invitationRoutes = defineRoutes("cluster", {
     approval: "never",
     repeat: "runs-again",
     document: ["application/octet-stream"],
-    answer: z.object({ until: time, boxes: z.array(invitedBox.extend({ token: z.string() })) }),
+    answer: z.object({
+      until: time,
+      boxes: z.array(invitedBox.extend({ token: z.string() })),
+      refused: z.array(refusedRow),
+      ...unusedFields,
+    }),
   },
   "DELETE /api/v1/cluster/invitations/{name}": {
     summary: {

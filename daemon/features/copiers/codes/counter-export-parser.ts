@@ -2,9 +2,27 @@
 import { defined } from "../../../domain/defined.ts";
 import type { LongWork } from "../../../domain/long-work.ts";
 import { sumAll } from "../../../domain/sum.ts";
+import { unwrapCode } from "../../../runtime/sheets/cells.ts";
+import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
+import {
+  buildImportTable,
+  type FieldRules,
+  type ImportTable,
+  parseTableRows,
+  type RefusedCell,
+  truncateCell,
+} from "../../../runtime/sheets/table.ts";
 import type { Counts } from "../counts.ts";
 import { type CounterHeader, type HeaderColor, parseCounterHeader } from "./headers.ts";
 import type { CodeMaker } from "./maker-interface.ts";
+
+type CounterField = "code" | "count";
+
+const rules: FieldRules<CounterField> = {
+  identifying: { code: "code" },
+  amounts: ["count"],
+  repeatable: ["count"],
+};
 
 export interface CountedCode {
   readonly code: string;
@@ -12,6 +30,8 @@ export interface CountedCode {
 }
 
 export interface CounterFile {
+  readonly table: ImportTable<CounterField>;
+  readonly refused: readonly RefusedCell<string>[];
   readonly rows: readonly CountedCode[];
   /** Headers that were not recognised. Their columns are not charged. */
   readonly unreadColumns: readonly string[];
@@ -34,27 +54,37 @@ const maxColumns = 500;
  * counter header.
  */
 export function* readCounterFile(
-  lines: readonly (readonly string[])[],
+  lines: readonly SheetRow[],
   { codeHead }: CodeMaker,
 ): LongWork<CounterFile | undefined> {
   for (const [at, line] of lines.slice(0, maxHeaderSearchRows).entries()) {
-    const texts = line.slice(0, maxColumns).map(cleanCell);
+    const texts = line.cells.slice(0, maxColumns).map(cleanCell);
     const codePlace = texts.findIndex((text) => codeHead.test(text));
     if (codePlace < 0) continue;
     const heads = texts.map((text, place) => (place === codePlace ? "other" : parseCounterHeader(text)));
     const columns = heads.flatMap((head, place) => (typeof head === "object" ? [{ ...head, place }] : []));
-    if (Object.keys(computeCounts(columns, () => 0)).length === 0) continue;
-    const rows: CountedCode[] = [];
+    const used = new Set<number>();
+    const counters = computeCounts(columns, (place) => {
+      used.add(place);
+      return 0;
+    });
+    if (Object.keys(counters).length === 0) continue;
+    const fields = texts.map((_, place) =>
+      place === codePlace ? "code" : used.has(place) ? "count" : undefined,
+    );
+    const table = buildImportTable(lines, { rules, headAt: at, fields });
     const unreadCodes: string[] = [];
-    for (const cells of lines.slice(at + 1)) {
+    const parseRow = ({ row, cells }: SheetRow): CountedCode | RefusedCell<string> => {
       const code = cleanCell(cells[codePlace] ?? "");
-      if (code === "") continue;
+      if (code === "") return { row, why: "no-code", what: "" };
       const counts = computeCounts(columns, (place) => parseCount(cells[place]));
-      if (Object.values(counts).every(Number.isSafeInteger)) rows.push({ code, counts });
-      else unreadCodes.push(code);
-      yield;
-    }
-    return { rows, unreadCodes, unreadColumns: texts.filter((_, place) => heads[place] === undefined) };
+      if (Object.values(counts).every(Number.isSafeInteger)) return { code, counts };
+      unreadCodes.push(code);
+      return { row, why: "bad-count", what: truncateCell(code) };
+    };
+    const { items: rows, refused } = yield* parseTableRows(table, parseRow, ({ code }: CountedCode) => code);
+    const unreadColumns = texts.filter((_, place) => heads[place] === undefined);
+    return { table, rows, refused, unreadCodes, unreadColumns };
   }
   return undefined;
 }
@@ -110,13 +140,9 @@ function sum(values: readonly (number | undefined)[]): number | undefined {
   return known.length === 0 ? undefined : sumAll(known);
 }
 
-/**
- * Strips the wrappers that protect leading zeros in spreadsheets: Ricoh's [00123] and the formula ="00123".
- */
+/** Ricoh protects leading zeros from spreadsheets by writing [00123]. */
 const cleanCell = (cell: string): string =>
-  cell
-    .trim()
-    .replace(/^="?|"$/g, "")
+  unwrapCode(cell.trim())
     .replace(/^\[(.*)\]$/, "$1")
     .trim();
 

@@ -5,15 +5,19 @@ import type { Copier } from "../../../domain/printers/copier.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
-import { badInput, isRefusal, refuse, refuseAsShared } from "../../../domain/refusal.ts";
+import { isRefusal, refuse, refuseAsShared } from "../../../domain/refusal.ts";
 import { checkOwn } from "../../../http/operator-scope.ts";
+import { describeRefusedRows, describeUnused, refuseUnusableList } from "../../../http/refused-rows.ts";
 import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
+import type { ListFile } from "../../../runtime/sheets/sheet.ts";
+import { findUnused } from "../../../runtime/sheets/unused.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import { counterFeaturesOf } from "../counts.ts";
 import { mayReadCode, userBatches, withCodes } from "./code-list.ts";
 import { type CounterFile, readCounterFile } from "./counter-export-parser.ts";
 import type { CodeReading } from "./readings.ts";
 import { findCodeMaker } from "./registry.ts";
+import type { Language } from "../../../words/index.ts";
 
 /** Maximum number of unknown codes listed in a refusal. */
 const maxNamedCodes = 5;
@@ -48,12 +52,15 @@ async function learnFromFile(
     .catch((error: unknown) => log.warn("a copier's counters were not recorded", { copier: name, error }));
 }
 
-const unreadParts = ({ unreadColumns, unreadCodes }: CounterFile): Partial<Omit<CounterFile, "rows">> =>
+const unreadParts = ({
+  unreadColumns,
+  unreadCodes,
+}: CounterFile): Partial<Pick<CounterFile, "unreadColumns" | "unreadCodes">> =>
   Object.fromEntries(Object.entries({ unreadColumns, unreadCodes }).filter(([, list]) => list.length > 0));
 
 interface CounterUpload {
-  /** The cells of the uploaded file. */
-  readonly rows: readonly (readonly string[])[];
+  readonly sheet: ListFile;
+  readonly language: Language;
   /** Which of the copier's counters were reset since the previous file. */
   readonly reset: CodeReading["reset"];
   readonly by: Actor;
@@ -64,13 +71,14 @@ export async function importCounters(
   core: Core,
   copier: Copier,
   point: CopierPoint,
-  { rows, reset, by }: CounterUpload,
+  { sheet, language, reset, by }: CounterUpload,
 ) {
   const shared = checkOwn(core, { kind: "copier", name: copier.name });
   if (shared) return shared;
   const maker = findCodeMaker(copier.profile);
-  const file = await finishInTurns(readCounterFile(rows, maker));
-  if (!file || file.rows.length === 0) return badInput("file", "no-counters");
+  const file = await finishInTurns(readCounterFile(sheet.rows, maker));
+  if (!file || file.rows.length === 0)
+    return refuseUnusableList(language, file?.refused ?? [], "no-counters");
   // Include users who have left or may no longer copy, because their earlier pages still count.
   const owners = new Map<string, UserId>();
   for await (const users of userBatches(core))
@@ -91,7 +99,13 @@ export async function importCounters(
   const outcome = await point.readCodes({ rows: owned, ...defined({ reset }) });
   if (outcome === "backwards") return refuse("copier-codes-lower");
   if (outcome === "other") return refuse("copier-codes-other");
-  if (outcome === "repeat") return { people, pages: 0, unknown, repeat: true as const };
+  const skipped = {
+    unknown,
+    refused: describeRefusedRows(language, "import.why", file.refused),
+    ...describeUnused(language, findUnused(sheet, [file.table])),
+    ...unreadParts(file),
+  };
+  if (outcome === "repeat") return { people, pages: 0, ...skipped, repeat: true as const };
   await learnFromFile(core, copier, file, by);
-  return { people, pages: outcome, unknown, ...unreadParts(file) };
+  return { people, pages: outcome, ...skipped };
 }

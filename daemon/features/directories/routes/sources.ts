@@ -3,6 +3,7 @@ import { z } from "zod";
 import { namePattern, type SourceName } from "../../../domain/ids.ts";
 import { directoryPresets } from "../../../domain/people/person-fields.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { unusedSentences } from "../../../http/schemas/list-files.ts";
 import { done, text, time, version } from "../../../http/schemas/shapes.ts";
 import { scimOptions } from "../scim/scim-settings.ts";
 import { cloudOptions, cloudPresets } from "../sources/clouds/cloud-settings.ts";
@@ -83,6 +84,7 @@ const run = z
     progress: z.object({ read: z.int(), done: z.int(), total: z.int().exactOptional() }).exactOptional(),
     counts: counts.exactOptional(),
     unreadSheets,
+    unused: unusedSentences.exactOptional(),
     problem: problem.exactOptional(),
     awaits: z
       .int()
@@ -185,6 +187,7 @@ export const sourcePreview = z
       ),
     refused: z.array(refusedPerson),
     unreadSheets,
+    unused: unusedSentences.exactOptional(),
   })
   .meta({ id: "SourcePreview" });
 export type SourcePreview = z.output<typeof sourcePreview>;

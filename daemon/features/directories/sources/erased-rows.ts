@@ -3,9 +3,9 @@
 import type { ErasedPeople } from "../../../books/index.ts";
 import { normalizeLogin } from "../../../domain/people/login.ts";
 import type { User } from "../../../domain/people/user.ts";
-import { inTurns } from "../../../runtime/event-loop.ts";
+import { inTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import { rowsInTurns } from "../../../runtime/sheets/rows-in-turns.ts";
-import { cellsOfField } from "../../../runtime/sheets/table.ts";
+import { cellsOfField, listDamagedCells } from "../../../runtime/sheets/table.ts";
 import {
   createPersonReader,
   hasField,
@@ -57,7 +57,14 @@ async function listRowsWithAccount(
   choices: IdentityChoices,
 ): Promise<readonly number[]> {
   const deps = { accounting, mac: secrets.mac, zone, now: clock.now() };
-  const { byRow, toCheck } = await identifyRows(list, deps, choices);
+  // A row with a damaged number is still matched by its name here.
+  const sound = await mapInTurns(list.rows, (each) => {
+    const damaged = listDamagedCells(list, each).map(({ what }) => what);
+    return damaged.length === 0
+      ? each
+      : { ...each, cells: each.cells.map((cell) => (damaged.includes(cell) ? "" : cell)) };
+  });
+  const { byRow, toCheck } = await identifyRows({ ...list, rows: sound }, deps, choices);
   const rows: number[] = [];
   const taken = new Set<User["id"]>();
   const keep = (row: number, user: User | undefined): void => {

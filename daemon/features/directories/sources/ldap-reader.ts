@@ -3,6 +3,7 @@
 import { AndFilter, type Client, type Entry, type Filter } from "ldapts";
 import { isDirectoryLogin } from "../../../domain/people/login.ts";
 import type { Clock } from "../../../runtime/clock.ts";
+import type { UnusedParts } from "../../../runtime/sheets/unused.ts";
 import { withAliases } from "./ldap-aliases.ts";
 import { connectToDirectory, peopleFilter } from "./ldap-connection.ts";
 import { type DomainLookup, readDomains } from "./ldap-domains.ts";
@@ -36,14 +37,8 @@ export type ReadEnd =
       readonly marker?: string;
       readonly titles?: ReadonlyMap<string, string>;
       readonly isWhole?: true;
-      readonly sheets?: SheetChoice | undefined;
+      readonly unused?: UnusedParts;
     };
-
-/** The name of the sheet that was read from a workbook, and the names of its other sheets. */
-export interface SheetChoice {
-  readonly read: string;
-  readonly others: readonly string[];
-}
 
 interface ReadParts {
   readonly options: DirectoryOptions;

@@ -67,7 +67,7 @@ export class ListEraser {
       if (!isTheirs) kept.push(cleaned);
     }
     // The box drops a workbook's other sheets, because it cannot tell which people they mention.
-    const hasOtherSheets = sheet.sheets.length > 1;
+    const hasOtherSheets = sheet.sheets.length + sheet.hiddenSheets.length > 1;
     if (isChanged || hasOtherSheets) await this.#files.rewrite(file, found, formatList(kept));
     if (hasOtherSheets)
       this.#parts.log.warn("an erasure kept only the sheet of a workbook that is read", { file });

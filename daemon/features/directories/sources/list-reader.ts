@@ -6,7 +6,9 @@ import type { SyncedFields } from "../../../domain/people/user-source.ts";
 import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { parseAmountCell, parseYesNoCell } from "../../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
-import { cellsOfField } from "../../../runtime/sheets/table.ts";
+import { cellsOfField, listDamagedCells, withoutFields } from "../../../runtime/sheets/table.ts";
+import { findUnused } from "../../../runtime/sheets/unused.ts";
+import { tellsWho } from "../../lists/columns.ts";
 import {
   hasField,
   type ImportedList,
@@ -42,6 +44,9 @@ export interface ListToRead {
 
 /** Users per yielded page. */
 const pageSize = 100;
+/** The fields that only a one-time import takes. */
+const oneTimeFields: readonly ImportField[] = ["logins", "release"];
+const nameFields: readonly ImportField[] = ["name", "firstName", "lastName"];
 
 export const toListChoices = (
   { columns, headerRow, sheet }: Partial<ListOptions>,
@@ -65,7 +70,7 @@ export async function* readList(
 ): AsyncGenerator<ReadPage, ReadEnd> {
   const sheet = await readListSheet(document, deps.clock, toListChoices(options, deps.currency));
   if (typeof sheet === "string") return { problem: `list-${sheet}`, marker };
-  const { list } = sheet;
+  const list = withoutFields(sheet.list, oneTimeFields);
   // Refuse a file whose column meanings had to be guessed. An operator must review such guesses first, as in
   // a one-time import.
   const isGuessed = options.columns === undefined && list.columns.every(({ head }) => head === "");
@@ -78,18 +83,30 @@ export async function* readList(
     ? await identifyByPerson(deps, list, known, { ...options, source, same })
     : await identifyByLogin(deps, list, known, options);
   yield [{ problems: [], staying }];
-  const reading = { list, group: options.group, makesLogins };
+  const reading = { group: options.group, makesLogins };
+  let unknownRow: number | undefined;
   for (let start = 0; start < list.rows.length; start += pageSize) {
-    yield list.rows.slice(start, start + pageSize).map((row) => checkRow(deps, reading, row, identify(row)));
+    yield list.rows.slice(start, start + pageSize).map((row) => {
+      const damaged = listDamagedCells(list, row);
+      const key = damaged.find(({ field }) => tellsWho(list, row, field));
+      unknownRow ??= key?.row;
+      const lost = damaged.flatMap(({ field }) => (nameFields.includes(field) ? nameFields : field));
+      const readable = lost.length > 0 ? withoutFields(list, lost) : list;
+      return checkRow(deps, { ...reading, list: readable, damaged }, row, key ?? identify(row));
+    });
     await yieldToEventLoop();
   }
-  const others = sheet.sheets.toSpliced(sheet.sheet - 1, 1);
-  const read = sheet.sheets[sheet.sheet - 1] ?? "";
-  return { marker, sheets: others.length > 0 ? { read, others } : undefined };
+  if (unknownRow !== undefined)
+    yield [
+      { problems: [{ row: String(unknownRow), why: "nobody-leaves", what: "" }], staying: [...known.keys()] },
+    ];
+  return { marker, unused: findUnused(sheet, [list]) };
 }
 
 interface Reading {
+  /** The list without the fields of the row's `damaged` cells, which the person keeps as they are. */
   readonly list: ImportedList;
+  readonly damaged: readonly RefusedRow[];
   readonly group: string | undefined;
   readonly makesLogins: boolean;
 }
@@ -105,7 +122,7 @@ function checkRow(
   identity: SourceRow | RefusedRow,
 ): CheckedPerson {
   const { list, makesLogins } = reading;
-  const toProblem = (problem: RefusedRow) => ({ ...problem, row: String(row.row) });
+  const toProblem = ({ why, what }: RefusedRow) => ({ why, what, row: String(row.row) });
   if ("why" in identity) {
     // Like a directory, a register goes on listing those who have left.
     if (identity.why === "has-left") return { problems: [] };
@@ -113,7 +130,7 @@ function checkRow(
     return { problems: [toProblem(identity)], waiting: withGroup(deps, reading, "", fields) };
   }
   const refused = validateRowShape(list, row);
-  const problems = [refused, identity.problem].filter((problem) => problem !== undefined);
+  const problems = [refused, ...reading.damaged, identity.problem].filter((problem) => problem !== undefined);
   const [typed] = refused ? [] : cellsOfField(list, row, "credit");
   // Somebody whose account is closed may come back as a new person, who would get the credit again.
   const credit = typed === undefined || makesLogins ? undefined : parseAmountCell(typed, deps.currency);
@@ -124,7 +141,7 @@ function checkRow(
   const person = personOfRow(list, row, identity);
   const fields = withGroup(deps, reading, identity.login, person.fields);
   const checked =
-    refused?.why === "total"
+    refused?.why === "total" || refused?.why === "header"
       ? { problems: [] }
       : checkPerson({ ...person, fields, ...defined({ credit: credit || undefined }) });
   return { ...checked, problems: [...problems.map(toProblem), ...checked.problems] };
@@ -150,7 +167,7 @@ function personOfRow(
 ): FoundPerson {
   const has = (field: ImportField): boolean => columns.some((column) => column.field === field);
   const allCells = (field: ImportField): readonly string[] =>
-    cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
+    cellsOfField({ columns }, { row, cells }, field);
   const firstCell = (field: ImportField): string => allCells(field)[0] ?? "";
   const splitCells = (field: ImportField): readonly string[] =>
     allCells(field).flatMap((cell) => cell.split(/[,;|]/));

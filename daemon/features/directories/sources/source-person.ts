@@ -5,7 +5,9 @@ import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
 import type { Money } from "../../../domain/money/money.ts";
 import { personFields, textFields } from "../../../domain/people/person-fields.ts";
 import type { SyncedFields } from "../../../domain/people/user-source.ts";
-import { isPin, isScientificNotation } from "../../../runtime/sheets/cells.ts";
+import { isPin, unwrapCode } from "../../../runtime/sheets/cells.ts";
+import { findDamage } from "../../../runtime/sheets/damage.ts";
+import { truncateCell } from "../../../runtime/sheets/table.ts";
 import { windowsNamesFrom } from "../../../state/feature-levels.ts";
 import type { RowProblem } from "../../lists/index.ts";
 
@@ -50,7 +52,6 @@ const maxTextLength = 200;
 const maxGroupNameLength = 64;
 const maxActivities = 50;
 export const maxAliases = 50;
-const truncate = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text);
 
 /** The maximum length of any text from a source. A field's own limit applies if it is lower. */
 function maxLengthOf(field: string): number {
@@ -76,7 +77,7 @@ export function checkPerson(
 ): CheckedPerson {
   const problems: PersonProblem[] = [];
   const report = (reason: RowProblem, detail: string): void =>
-    void problems.push({ row: found.row, why: reason, what: truncate(detail) });
+    void problems.push({ row: found.row, why: reason, what: truncateCell(detail) });
   const login = normalizeLogin(found.login);
   if (login === "" || found.id === "") report("no-login", "");
   else if (!isValidLogin(login)) report("bad-login", login);
@@ -142,13 +143,13 @@ function checkCards(
 ): readonly string[] {
   return typed.flatMap((text) => {
     // Strip the technology prefix that SUPANN puts before the number, as in `{MIFARE}04A1B2C3`.
-    const card = text.replace(/^\{[^}]*\}/, "").replace(/\s+/g, "");
+    const card = unwrapCode(text)
+      .replace(/^\{[^}]*\}/, "")
+      .replace(/\s+/g, "");
     if (card === "") return [];
-    const problem = isScientificNotation(card)
-      ? "spoilt-card"
-      : /^[\x21-\x7e]{4,64}$/.test(card)
-        ? undefined
-        : "bad-card";
+    // A directory may have been filled from a spreadsheet.
+    const isShortened = findDamage(card, "code") === "shortened";
+    const problem = isShortened ? "shortened" : /^[\x21-\x7e]{4,64}$/.test(card) ? undefined : "bad-card";
     if (problem) report(problem, card);
     return problem ? [] : [card];
   });

@@ -16,6 +16,7 @@ import {
 } from "../../../domain/people/user-source.ts";
 import { finishInTurns, inTurns } from "../../../runtime/event-loop.ts";
 import { runEvery } from "../../../runtime/periodic-tasks.ts";
+import type { UnusedParts } from "../../../runtime/sheets/unused.ts";
 import { closeUser } from "../../people/index.ts";
 import {
   creditTermsOf,
@@ -29,7 +30,7 @@ import { hasUnappliedPushes } from "../scim/scim-reader.ts";
 import { isSupann } from "./affiliations.ts";
 import { type CloudOptions, cloudOptions } from "./clouds/cloud-settings.ts";
 import { digestPerson, type KnownUsers, loadKnownUsers } from "./known-users.ts";
-import type { DirectorySample, SheetChoice } from "./ldap-reader.ts";
+import type { DirectorySample } from "./ldap-reader.ts";
 import { type DirectoryOptions, directoryOptions } from "./ldap-settings.ts";
 import { listOptions, type RowAnswers } from "./list-options.ts";
 import { ListEraser } from "./list-eraser.ts";
@@ -74,7 +75,7 @@ export interface RunPreview {
   readonly problems: readonly PersonProblem[];
   /** True if so many users would leave that an administrator must confirm. */
   readonly asks: boolean;
-  readonly sheets: SheetChoice | undefined;
+  readonly unused: UnusedParts | undefined;
 }
 
 interface RunRequest {
@@ -98,7 +99,7 @@ export class SourceRuns {
   readonly #eraser: ListEraser;
   readonly #progress = new Map<SourceName, RunProgress>();
   readonly #problems = new Map<SourceName, readonly PersonProblem[]>();
-  readonly #sheets = new Map<SourceName, SheetChoice | undefined>();
+  readonly #unused = new Map<SourceName, UnusedParts | undefined>();
   readonly #running = new Map<SourceName, Promise<unknown>>();
   readonly #stopping = new AbortController();
 
@@ -158,7 +159,7 @@ export class SourceRuns {
       changed: comparison.changed.filter(({ isNew }) => !isNew).map(displayNameOf),
       left,
       problems: comparison.problems,
-      sheets: compared.sheets,
+      unused: compared.unused,
       asks: hasTooManyLeavers(left.length, countPresent(known), run?.left),
     };
   }
@@ -244,9 +245,9 @@ export class SourceRuns {
     return this.#problems.get(source) ?? [];
   }
 
-  /** The sheets of the workbook that the last run read, if it ran on this box. */
-  sheets(source: SourceName): SheetChoice | undefined {
-    return this.#sheets.get(source);
+  /** What the last run did not use of its list, if it ran on this box. */
+  unused(source: SourceName): UnusedParts | undefined {
+    return this.#unused.get(source);
   }
 
   async #due(source: Source): Promise<DueRun> {
@@ -321,7 +322,7 @@ export class SourceRuns {
     { by: requester, full, leavers = 0, same }: RunRequest,
   ): Promise<RunResult> {
     const compared = await this.#compare(source, full, run.marker, same);
-    this.#sheets.set(source.name, isSourceProblem(compared) ? undefined : compared.sheets);
+    this.#unused.set(source.name, isSourceProblem(compared) ? undefined : compared.unused);
     if (isSourceProblem(compared)) return { counts: noCounts, ...compared };
     const { comparison, known, units, titles, sender: by = requester } = compared;
     const problems = comparison.problems.slice(0, maxProblems);
@@ -417,8 +418,8 @@ export class SourceRuns {
             ...(source.kind === "list" ? defined({ marker: value.marker }) : {}),
           };
         }
-        const { marker, titles = new Map(), isWhole = false, sheets } = value;
-        return { comparison, known, units, sender, marker, titles, isWhole, sheets };
+        const { marker, titles = new Map(), isWhole = false, unused } = value;
+        return { comparison, known, units, sender, marker, titles, isWhole, unused };
       }
       const level = this.#deps.accounting.query({ name: "level" });
       for await (const checked of inTurns(value)) {
@@ -462,7 +463,7 @@ interface RunComparison extends KnownUsers, Pick<OpenSource, "sender"> {
   readonly marker: string | undefined;
   readonly titles: ReadonlyMap<string, string>;
   readonly isWhole: boolean;
-  readonly sheets: SheetChoice | undefined;
+  readonly unused: UnusedParts | undefined;
 }
 
 interface RunResult {

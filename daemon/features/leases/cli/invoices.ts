@@ -75,7 +75,10 @@ function readTypedCounter(text: string): TypedCounter | undefined {
   return second === undefined ? { clicks: first } : { oldIndex: first, newIndex: second };
 }
 
-function describeDraft({ say, language }: Context, { invoice, problems }: InvoiceDraft): string[] {
+function describeDraft(
+  { say, language }: Context,
+  { invoice, problems, unused = [] }: InvoiceDraft,
+): string[] {
   const { number, from, to, rent, rentFrom, rentTo } = invoice;
   const counters = clickKinds.map((kind) => {
     const { clicks, oldIndex = 0, newIndex } = invoice[kind] ?? {};
@@ -89,7 +92,7 @@ function describeDraft({ say, language }: Context, { invoice, problems }: Invoic
   const billedRent =
     rent !== undefined && `${say("lease.billed.rent")} ${formatAmount(language, rent)}${rentDays}`;
   const figures = [number, from && `${from} – ${to}`, ...counters, billedRent].filter(Boolean).join(" · ");
-  return [...(figures === "" ? [] : [say("cli.lease.read", { figures })]), ...problems];
+  return [...(figures === "" ? [] : [say("cli.lease.read", { figures })]), ...problems, ...unused];
 }
 
 const describeCheck = ({

@@ -66,7 +66,7 @@ async function importList(
       : say("cli.import.credited", { added, changed, credited }),
     formatListedCredit(context, value, { dryRun }),
     "pins" in value && value.pins > 0 && say("import.pins", { n: value.pins }),
-    formatSkippedInput(say, value.refused, value.ignored),
+    formatSkippedInput(say, value),
   ];
   return { value, lines };
 }
@@ -86,7 +86,7 @@ async function importAccounts(
     say("import.accounts.members", { n: members }),
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
     formatListedCredit(context, { credit }, { dryRun, texts: "import.accounts.credit" }),
-    formatSkippedInput(say, value.refused, value.ignored),
+    formatSkippedInput(say, value),
   ];
   return { value, lines };
 }

@@ -64,11 +64,11 @@ const describePerson = ({ name, department }: Person): string =>
 
 /** Formats what was recognised, the logins that are made, and the rows to check. */
 export function formatReading({ say, table }: Context, shown: Shown): Lines {
-  const { layout, sheets, sheet = 1, unreadEnds, made = [], columns, ending, endingInAll = 0 } = shown;
+  const { layout, sheets, unreadEnds, made = [], columns, ending, endingInAll = 0 } = shown;
   const numbered = sheets?.map((name, i) => `${i + 1} ${name}`).join(", ");
   return [
     layout && say("import.layout", { product: say(`import.layout.${layout}`) }),
-    numbered && say("cli.import.sheet", { sheet: sheets?.[sheet - 1] ?? "", sheets: numbered }),
+    numbered && say("cli.import.sheet", { sheets: numbered }),
     columns && shown.loginsFrom && table(columns, columnOverview),
     made.length > 0 &&
       table(made, [

@@ -36,7 +36,7 @@ export const schoolYearCommand = command("school-year <file>", {
         `${say("year.leavers")}: ${"leavers" in value ? value.leavers : value.left}`,
         sums,
         formatListedCredit(context, value, { dryRun }),
-        formatSkippedInput(say, value.refused),
+        formatSkippedInput(say, value),
       ];
       return { value, lines };
     });

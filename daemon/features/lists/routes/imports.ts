@@ -3,7 +3,7 @@ import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
 import { creditOrigins } from "../../../domain/money/credit-origin.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { ignoredColumns, refusedRow } from "../../../http/schemas/list-files.ts";
+import { columnChoice, listColumns, refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { lastDay } from "../../credit/routes.ts";
 import { priceFields } from "../../printers/routes.ts";
@@ -27,7 +27,7 @@ export const creditAs = z
 
 export const importPreview = z
   .object({
-    columns: z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() })),
+    columns: listColumns(field),
     added: z.int(),
     changed: z.int(),
     unchanged: z.int(),
@@ -54,24 +54,15 @@ export const importPreview = z
         }),
       )
       .exactOptional(),
-    ignored: ignoredColumns,
+    ...unusedFields,
     ...creditAnswer,
     ...readingAnswer,
   })
   .meta({ id: "ImportPreview" });
 export type ImportPreview = z.output<typeof importPreview>;
 
-/**
- * `columns` names the field in each column, in order, such as `login,name,,card`. If it is omitted, the
- * headings decide.
- */
 export const importQuery = z.strictObject({
-  columns: z
-    .string()
-    .max(1000)
-    .regex(/^[A-Za-z]*(,[A-Za-z]*)*$/)
-    .transform((text) => text.split(",").map((each) => field.safeParse(each).data))
-    .exactOptional(),
+  columns: columnChoice(field.options),
   from: z
     .enum(creditProducts)
     .default("list")
@@ -104,12 +95,7 @@ const accountField = z.enum(accountFields);
 export type AccountFieldName = z.output<typeof accountField>;
 
 const accountsQuery = z.strictObject({
-  columns: z
-    .string()
-    .max(1000)
-    .regex(/^[a-z]*(,[a-z]*)*$/)
-    .transform((text) => text.split(",").map((each) => accountField.safeParse(each).data))
-    .exactOptional(),
+  columns: columnChoice(accountField.options),
   kind: z
     .enum(accountUnits)
     .default("activity")
@@ -144,15 +130,13 @@ const accountCounts = {
   unlimited: z.int().meta(note("Accounts without a limit", "comptes sans limite")),
   /** Refused rows, including rows that were only partly imported. */
   refused: z.array(refusedRow),
-  ignored: ignoredColumns,
+  ...unusedFields,
   credit: creditSums,
 };
 
 export const accountsPreview = z
   .object({
-    columns: z.array(
-      z.object({ head: z.string(), field: accountField.exactOptional(), example: z.string() }),
-    ),
+    columns: listColumns(accountField),
     ...accountCounts,
   })
   .meta({ id: "SharedAccountsPreview" });
@@ -165,7 +149,7 @@ export type PriceFieldName = z.output<typeof priceField>;
 
 export const priceListPreview = z
   .object({
-    columns: z.array(z.object({ head: z.string(), field: priceField.exactOptional(), example: z.string() })),
+    columns: listColumns(priceField),
     /** The prices, with the fields of `PUT /api/v1/prices/{price}`. `a3` is the size factor for A3. */
     prices: z.array(
       z.object({
@@ -181,6 +165,7 @@ export const priceListPreview = z
       }),
     ),
     refused: z.array(refusedRow),
+    ...unusedFields,
   })
   .meta({ id: "PriceListPreview" });
 export type PriceListPreview = z.output<typeof priceListPreview>;
@@ -230,7 +215,7 @@ export const importRoutes = defineRoutes("people", {
       changed: z.int(),
       unchanged: z.int(),
       refused: z.array(refusedRow),
-      ignored: ignoredColumns,
+      ...unusedFields,
       logins: listedLogins,
       pins: z
         .int()
@@ -281,12 +266,7 @@ export const importRoutes = defineRoutes("people", {
     permission: "local.change",
     ...usualSafeguards,
     query: z.strictObject({
-      columns: z
-        .string()
-        .max(1000)
-        .regex(/^[A-Za-z0-9]*(,[A-Za-z0-9]*)*$/)
-        .transform((text) => text.split(",").map((each) => priceField.safeParse(each).data))
-        .exactOptional(),
+      columns: columnChoice(priceField.options),
     }),
     answer: priceListPreview,
     document,

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { refusedRow } from "../../../http/schemas/list-files.ts";
+import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
 import { groupName, moneyOut } from "../../../http/schemas/shapes.ts";
 import { importPreview, importQuery, listedLogins } from "./imports.ts";
 import { readingAnswer } from "./list-reading.ts";
@@ -81,6 +81,7 @@ const result = z
     changed: z.int(),
     unchanged: z.int(),
     refused: z.array(refusedRow),
+    ...unusedFields,
     pins: z.int(),
     ...counts,
     left: z.int(),

@@ -52,11 +52,9 @@ export const imports = {
   "import.price.a3Color": "A3 colour",
   "import.price.sheet": "Per sheet",
   "import.price.vat": "VAT in %",
-  "import.price.no-name": "No name.",
   "import.price.no-price": "“{what}” is not a clear amount. Write it like 0.05.",
   "import.price.a3-differs":
     "“{what}”: A3 has another factor in colour than in black. Enter this price by hand.",
-  "import.price.twice": "This name is already on row {what}.",
   "cli.help.price.import": "Import prices from a spreadsheet, one price a row",
   "import.accounts": "Import shared accounts",
   "import.accounts.hint": "Balances become budgets, and their people become members.",
@@ -87,9 +85,7 @@ export const imports = {
   "import.account.users": "People",
   "import.account.groups": "Groups",
   "import.account.comment": "Comment",
-  "import.account.no-name": "No name.",
   "import.account.long-name": "This name is too long: “{what}”. 64 characters at most.",
-  "import.account.twice": "This name is already on row {what}.",
   "import.account.unknown-people": "No account here: {what}. Import people first.",
   "import.account.other-department": "Already in another department: {what}.",
   "import.account.too-many": "Already in 50 activities: {what}.",
@@ -124,6 +120,29 @@ export const imports = {
   "import.why.total": "This row is a total.",
   "import.why.bad-answer": "“{what}” is neither yes nor no.",
   "import.ignored": "Columns ignored: {columns}.",
+  "import.unused.rows": { one: "{n} row not used: row {rows}.", other: "{n} rows not used: {rows}." },
+  "import.unused.sheets": "Only the sheet “{sheet}” is read. Left out: {others}.",
+  "import.unused.doubled":
+    "Column {number} (“{name}”) is ignored where an earlier column gives that field, as on row {row}.",
+  "import.unused.cut":
+    "Column {number} (“{name}”) has text that is too long or not understood, as on row {row}.",
+  "import.why.formula-error": "“{what}” is a spreadsheet's error. Enter the value itself.",
+  "import.why.shortened":
+    "Excel shortened this number ({what}). Format the column as text, and enter it again.",
+  "import.why.lost-digits":
+    "Excel seems to have rounded {what}. Enter it again as text. If it is right, put a space in it.",
+  "import.why.made-date":
+    "“{what}” looks like a date made by Excel. Format the column as text, and enter it again.",
+  "import.why.made-number":
+    "“{what}” is written like an amount. Format the column as text, and enter it again.",
+  "import.why.header": "This row repeats the column names.",
+  "import.why.unnamed": "No name.",
+  "import.why.name-twice": "This name is already on row {what}.",
+  "import.why.no-code": "No code.",
+  "import.why.bad-count": "A counter of {what} is not a whole number.",
+  "import.why.no-port": "“{what}” has no port.",
+  "import.why.nobody-leaves":
+    "Until this row is corrected, people who are missing from the list keep their accounts.",
   "import.price.bad-vat": "“{what}” is not a rate of VAT. Write it like 20 %.",
   "import.statement.bad-state": "“{what}” doesn't say whether it is paid.",
   "import.statement.currency": "“{what}” is another currency.",
@@ -131,7 +150,6 @@ export const imports = {
   "import.why.bad-login": "“{what}” can't be a login.",
   "import.why.twice": "This login is already on row {what}.",
   "import.why.bad-email": "“{what}” is not an e-mail address.",
-  "import.why.spoilt-card": "Excel shortened this card number ({what}). Format the column as text.",
   "import.why.bad-card": "“{what}” is not a card number.",
   "import.why.card-twice": "This card is already on row {what}.",
   "import.why.card-taken": "Card {what} belongs to someone else.",
@@ -147,6 +165,7 @@ export const imports = {
   "import.why.no-right-scans": "The scans of {what} would go elsewhere. Only an administrator changes that.",
   "import.why.no-right-credit": "{what} got no credit: the sender of this list may not give any.",
   "import.why.not-now": "{what} was just changed by someone else.",
+  "detail.no-row-because": "no row can be used. Row {row}: {why}",
   "detail.list-empty": "the list is empty",
   "detail.list-old-excel": "this is an old or locked Excel file. Save it as XLSX without a password",
   "detail.list-damaged": "the file is damaged. Save it again as CSV",

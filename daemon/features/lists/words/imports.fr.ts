@@ -55,11 +55,9 @@ export const imports: Translation<typeof english> = {
   "import.price.a3Color": "A3 couleur",
   "import.price.sheet": "Par feuille",
   "import.price.vat": "TVA en %",
-  "import.price.no-name": "Pas de nom.",
   "import.price.no-price": "« {what} » n'est pas un montant clair. Écrivez-le ainsi : 0,05.",
   "import.price.a3-differs":
     "« {what} » : l'A3 n'a pas le même rapport en couleur et en noir. Saisissez ce tarif à la main.",
-  "import.price.twice": "Ce nom est déjà à la ligne {what}.",
   "cli.help.price.import": "Importer des prix d'un tableur, un tarif par ligne",
   "import.accounts": "Importer des comptes partagés",
   "import.accounts.hint": "Les soldes deviennent des budgets, et leurs utilisateurs des membres.",
@@ -90,9 +88,7 @@ export const imports: Translation<typeof english> = {
   "import.account.users": "Personnes",
   "import.account.groups": "Groupes",
   "import.account.comment": "Commentaire",
-  "import.account.no-name": "Pas de nom.",
   "import.account.long-name": "Ce nom est trop long : « {what} ». 64 caractères au plus.",
-  "import.account.twice": "Ce nom est déjà à la ligne {what}.",
   "import.account.unknown-people": "Sans compte ici : {what}. Importez d'abord les personnes.",
   "import.account.other-department": "Déjà dans un autre département : {what}.",
   "import.account.too-many": "Déjà dans 50 activités : {what}.",
@@ -128,6 +124,32 @@ export const imports: Translation<typeof english> = {
   "import.why.total": "Cette ligne est un total.",
   "import.why.bad-answer": "« {what} » n'est ni oui ni non.",
   "import.ignored": "Colonnes ignorées : {columns}.",
+  "import.unused.rows": {
+    one: "{n} ligne non utilisée : ligne {rows}.",
+    other: "{n} lignes non utilisées : {rows}.",
+  },
+  "import.unused.sheets": "Seule la feuille « {sheet} » est lue. Non lues : {others}.",
+  "import.unused.doubled":
+    "La colonne {number} (« {name} ») est ignorée quand une précédente donne ce champ, comme ligne {row}.",
+  "import.unused.cut":
+    "La colonne {number} (« {name} ») contient du texte trop long ou non compris, comme ligne {row}.",
+  "import.why.formula-error": "« {what} » est une erreur du tableur. Saisissez la valeur elle-même.",
+  "import.why.shortened":
+    "Excel a raccourci ce numéro ({what}). Mettez la colonne au format Texte, puis ressaisissez-le.",
+  "import.why.lost-digits":
+    "Excel semble avoir arrondi {what}. Ressaisissez-le au format Texte. S'il est juste, insérez-y une espace.",
+  "import.why.made-date":
+    "« {what} » ressemble à une date créée par Excel. Mettez la colonne au format Texte, puis ressaisissez la valeur.",
+  "import.why.made-number":
+    "« {what} » est écrit comme un montant. Mettez la colonne au format Texte, puis ressaisissez la valeur.",
+  "import.why.header": "Cette ligne répète les titres des colonnes.",
+  "import.why.unnamed": "Pas de nom.",
+  "import.why.name-twice": "Ce nom est déjà à la ligne {what}.",
+  "import.why.no-code": "Pas de code.",
+  "import.why.bad-count": "Un compteur de {what} n'est pas un nombre entier.",
+  "import.why.no-port": "« {what} » n'a pas de port.",
+  "import.why.nobody-leaves":
+    "Tant que cette ligne n'est pas corrigée, les personnes absentes de la liste gardent leur compte.",
   "import.price.bad-vat": "« {what} » n'est pas un taux de TVA. Écrivez par exemple 20 %.",
   "import.statement.bad-state": "« {what} » ne dit pas si c'est payé.",
   "import.statement.currency": "« {what} » est une autre devise.",
@@ -135,8 +157,6 @@ export const imports: Translation<typeof english> = {
   "import.why.bad-login": "« {what} » ne peut pas être un identifiant.",
   "import.why.twice": "Cet identifiant est déjà à la ligne {what}.",
   "import.why.bad-email": "« {what} » n'est pas une adresse e-mail.",
-  "import.why.spoilt-card":
-    "Excel a raccourci ce numéro de carte ({what}). Mettez la colonne au format Texte.",
   "import.why.bad-card": "« {what} » n'est pas un numéro de carte.",
   "import.why.card-twice": "Cette carte est déjà à la ligne {what}.",
   "import.why.card-taken": "La carte {what} est à quelqu'un d'autre.",
@@ -156,6 +176,7 @@ export const imports: Translation<typeof english> = {
   "import.why.no-right-credit":
     "{what} n'a pas reçu de crédit : l'expéditeur de cette liste ne peut pas en donner.",
   "import.why.not-now": "{what} vient d'être modifié par quelqu'un d'autre.",
+  "detail.no-row-because": "aucune ligne n'est utilisable. Ligne {row} : {why}",
   "detail.list-empty": "la liste est vide",
   "detail.list-old-excel":
     "c'est un ancien fichier Excel, ou protégé. Enregistrez-le en XLSX sans mot de passe",

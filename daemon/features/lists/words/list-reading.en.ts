@@ -17,9 +17,7 @@ export const listReading = {
   "import.columns.change": "Change the columns",
   "import.header-row": "Row with the column names",
   "import.header-row.none": "None",
-  "source.unread-sheets": "Only the sheet “{sheet}” is read. Left out: {others}.",
   "import.sheet": "Sheet",
-  "import.sheet.hint": "Only this sheet is imported.",
   "import.unread-ends": "“{columns}” seems to say who has left. Choose its meaning to use it.",
   "import.logins": "Make logins from",
   "import.logins.none": "Don't make any",
@@ -81,7 +79,7 @@ export const listReading = {
   "cli.import.columns":
     "Give them in order with --columns, such as lastName,firstName,,department. If a row has column names, add --header-row 1.\nPossible: {fields}",
   "cli.import.same": "Answer with the row and the login, such as --same 12=lea.martin; 12= is a new person.",
-  "cli.import.sheet": "Only the sheet “{sheet}” is read. Choose with --sheet: {sheets}.",
+  "cli.import.sheet": "Choose the sheet with --sheet: {sheets}.",
   "cli.import.model.done": "Model written to {file}.",
   "cli.import.model.failed": "{file} exists already, or can't be written.",
 } as const;

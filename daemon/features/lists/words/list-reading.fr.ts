@@ -20,9 +20,7 @@ export const listReading: Translation<typeof english> = {
   "import.columns.change": "Modifier les colonnes",
   "import.header-row": "Ligne des titres de colonnes",
   "import.header-row.none": "Aucune",
-  "source.unread-sheets": "Seule la feuille « {sheet} » est lue. Non lues : {others}.",
   "import.sheet": "Feuille",
-  "import.sheet.hint": "Seule cette feuille est importée.",
   "import.unread-ends":
     "« {columns} » semble indiquer les départs. Choisissez son contenu pour en tenir compte.",
   "import.logins": "Créer les identifiants avec",
@@ -88,7 +86,7 @@ export const listReading: Translation<typeof english> = {
     "Donnez-les dans l'ordre avec --columns, comme lastName,firstName,,department. Si une ligne porte les titres, ajoutez --header-row 1.\nAu choix : {fields}",
   "cli.import.same":
     "Répondez avec la ligne et l'identifiant, comme --same 12=lea.martin ; 12= désigne une nouvelle personne.",
-  "cli.import.sheet": "Seule la feuille « {sheet} » est lue. Choisissez avec --sheet : {sheets}.",
+  "cli.import.sheet": "Choisissez la feuille avec --sheet : {sheets}.",
   "cli.import.model.done": "Modèle écrit dans {file}.",
   "cli.import.model.failed": "{file} existe déjà, ou ne peut pas être écrit.",
 };

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { differenceKinds, paymentStates } from "../../../domain/money/payment.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { refusedRow } from "../../../http/schemas/list-files.ts";
+import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
 import { amount, count, done, moneyOut, text, time } from "../../../http/schemas/shapes.ts";
 import { contractName, params } from "./contracts.ts";
 
@@ -63,6 +63,7 @@ const comparison = z.object({
   differences: z.array(differenceView),
   /** Rows of the statement file that could not be parsed. Their payments appear in `differences`. */
   refused: z.array(refusedRow),
+  ...unusedFields,
   /** Number of rows in the provider's statement file that contain none of our payment ids. */
   others: z.int(),
   inCents: z.boolean(),

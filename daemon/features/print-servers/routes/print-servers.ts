@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { skipReasons } from "../../../domain/jobs/counted-print.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
 import { queueName, text } from "../../../http/schemas/shapes.ts";
 
 const document = ["application/octet-stream"] as const;
@@ -67,6 +68,8 @@ export const printServerRoutes = defineRoutes("queues", {
     ...usualSafeguards,
     answer: z.object({
       queues: z.array(windowsQueue),
+      refused: z.array(refusedRow),
+      ...unusedFields,
       lpdPort: z
         .int()
         .exactOptional()

@@ -100,7 +100,7 @@ export const priceCommands = noun("price", [
       ]);
       const lines = [
         rows.length === 0 ? say("import.prices.none") : rows,
-        formatSkippedInput(say, value.refused),
+        formatSkippedInput(say, value),
         !dryRun && rows.length > 0 && say("import.prices.done", { n: rows.length }),
       ];
       return { value, lines };

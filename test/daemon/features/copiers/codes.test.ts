@@ -59,28 +59,24 @@ const files: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ],
 };
 
+function readLines(maker: string, ...lines: readonly string[]) {
+  const rows = lines.map((line, i) => ({ row: i + 1, cells: line.split(";") }));
+  const file = finishAtOnce(readCounterFile(rows, findCodeMaker(maker)));
+  return file && { rows: file.rows, unreadCodes: file.unreadCodes, unreadColumns: file.unreadColumns };
+}
+
 for (const maker of codeMakers)
   test(`${maker.title}: a counter file's row is matched to its user by the exported code`, () => {
     const [heads, line] = maker.list([amelie]);
     assert.equal(heads?.length, line?.length);
-    assert.deepEqual(finishAtOnce(readCounterFile(files[maker.name] ?? [], maker))?.rows, [
-      { code: maker.keyOf(amelie), counts: { copy: 1012, "copy-color": 3, scan: 5, fax: 2 } },
-    ]);
+    assert.deepEqual(
+      readLines(maker.name, ...(files[maker.name] ?? []).map((cells) => cells.join(";")))?.rows,
+      [{ code: maker.keyOf(amelie), counts: { copy: 1012, "copy-color": 3, scan: 5, fax: 2 } }],
+    );
   });
 
 test("a copier's exported counter file without user codes is rejected", () => {
-  assert.equal(
-    finishAtOnce(
-      readCounterFile(
-        [
-          ["Name", "Pages"],
-          ["Amélie", "3"],
-        ],
-        findCodeMaker("ricoh"),
-      ),
-    ),
-    undefined,
-  );
+  assert.equal(readLines("ricoh", "Name;Pages", "Amélie;3"), undefined);
 });
 
 /** Reads a series of files, each with the copy counts of two users, and returns the outcome of each. */
@@ -127,14 +123,6 @@ test("after an operator declares a copier's counters reset, the next imported co
   assert.deepEqual(outcomes(true, [130, 5], [4, 20, "lower"], [6, 20]), [135, 19, 2]);
   assert.deepEqual(outcomes(true, [0, 0], [9, 9], [0, 0, "all"], [3, 0]), [0, 18, 0, 3]);
 });
-
-const readLines = (maker: string, ...lines: readonly string[]) =>
-  finishAtOnce(
-    readCounterFile(
-      lines.map((line) => line.split(";")),
-      findCodeMaker(maker),
-    ),
-  );
 
 test("Ricoh's counter file is parsed without double-counting totals, subtotals and prints", () => {
   const copier = (head: string): string => `${head}(Copier/Document Server)`;

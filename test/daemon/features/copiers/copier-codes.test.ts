@@ -11,6 +11,7 @@ import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { requestApi, signInBrowser } from "../../http/api-fixture.ts";
 import { startCopierBox } from "./copier-fixture.ts";
 
+const skipped = { unknown: ["99"], refused: [], ignored: ["Name"], unused: ["Columns ignored: Name."] };
 const path = "/api/v1/copiers/library/codes";
 
 /** Sets up a Ricoh as the hall's printer, with Ann's code loaded into it. */
@@ -33,7 +34,7 @@ async function startRicoh(t: TestContext) {
 test("pages in a copier's uploaded counter export are charged, and an older export is refused until a reset is declared", async (t) => {
   const { upload, booked, call } = await startRicoh(t);
   const view = async () => (await call("GET", "copiers")).json.copiers[0];
-  assert.deepEqual((await upload(30)).json, { people: 1, pages: 30, unknown: ["99"] });
+  assert.deepEqual((await upload(30)).json, { people: 1, pages: 30, ...skipped });
   const november = ["copy", 30, "ann", 15_000, undefined];
   assert.deepEqual(await booked(1), [november]);
   assert.equal((await view()).control, "own-codes");
@@ -46,7 +47,7 @@ test("pages in a copier's uploaded counter export are charged, and an older expo
   assert.equal((await upload(20, "?reset=all")).json.pages, 20);
   assert.deepEqual(await booked(2), [november, ["copy", 20, "ann", 10_000, undefined]]);
   assert.equal((await view()).alarm, undefined);
-  assert.deepEqual((await upload(30)).json, { people: 1, pages: 0, unknown: ["99"], repeat: true });
+  assert.deepEqual((await upload(30)).json, { people: 1, pages: 0, ...skipped, repeat: true });
 });
 
 test("an unreadable export of a copier's counters is refused, and A3 pages in a valid one are charged as A3", async (t) => {
@@ -72,6 +73,9 @@ test("an unreadable export of a copier's counters is refused, and A3 pages in a 
     unknown: [],
     unreadColumns: ["Agrafes"],
     unreadCodes: ["77"],
+    refused: [{ row: 3, why: "A counter of 77 is not a whole number." }],
+    ignored: ["Agrafes"],
+    unused: ["Columns ignored: Agrafes."],
   });
   assert.deepEqual(await booked(1), [["copy", 5, "ann", 3 * 500 + 2 * 1_000, undefined]]);
   const { counters } = await view();

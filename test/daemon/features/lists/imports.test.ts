@@ -36,7 +36,7 @@ test("a user import can be previewed, applied in one step and fully undone", asy
   );
   assert.deepEqual([preview.added, preview.changed, preview.refusedInAll], [1, 1, 2]);
   assert.deepEqual(preview.refused[0], { row: 5, why: "This login is already on row 3." });
-  assert.match(preview.refused[1].why, /Excel shortened this card number \(9,1E\+15\)/);
+  assert.match(preview.refused[1].why, /Excel shortened this number \(9,1E\+15\)/);
   assert.deepEqual(await people(), before);
 
   const done = (await requestApi(it.web, "POST", "/api/v1/imports", file)).json;

@@ -77,7 +77,7 @@ test("a user list parses the same in every file format", async () => {
     );
     assert.deepEqual(
       refused.map(({ why }) => why),
-      ["bad-login", "bad-login", "spoilt-card", "twice", "card-twice", "card-twice"],
+      ["bad-login", "bad-login", "shortened", "twice", "card-twice", "card-twice"],
       form,
     );
   }
@@ -98,7 +98,7 @@ test("a 16-digit number that Excel rounded is reported as damaged", async () => 
       ["karim", 4563218765432198],
     ]),
   );
-  assert.equal(refused[0]?.why, "spoilt-card");
+  assert.equal(refused[0]?.why, "shortened");
 });
 
 test("an import changes only fields that differ, and an empty cell clears nothing", async () => {

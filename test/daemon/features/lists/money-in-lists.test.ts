@@ -9,8 +9,9 @@ import { parseAccountList } from "../../../../daemon/features/lists/shared-accou
 import { planImport } from "../../../../daemon/features/lists/user-import-plan.ts";
 import { parsePriceList } from "../../../../daemon/features/printers/price-list-import.ts";
 import type { SheetRow } from "../../../../daemon/runtime/sheets/sheet.ts";
+import { findUnusedColumns } from "../../../../daemon/runtime/sheets/unused.ts";
 import { readSheetRows } from "../../../fixtures/sheet-rows.ts";
-import { ignoredColumns, type RefusedCell } from "../../../../daemon/runtime/sheets/table.ts";
+import type { RefusedCell } from "../../../../daemon/runtime/sheets/table.ts";
 import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
 
 async function rowsOf(file: string | Uint8Array): Promise<readonly SheetRow[]> {
@@ -29,7 +30,12 @@ async function people(
   const list = parseUserList(await rowsOf(file), { currency: "EUR", ...choices });
   const { added, refused } = await planImport(list, nobody, "EUR");
   const credits = Object.fromEntries(added.map(({ login, credit = 0 }) => [login, credit / 10_000]));
-  return { added, credits, refused: reasons(refused), ignored: ignoredColumns(list) };
+  return {
+    added,
+    credits,
+    refused: reasons(refused),
+    ignored: findUnusedColumns(list).map(({ name }) => name),
+  };
 }
 
 test("PaperCut's user export is read by column order, whatever its cells look like", async () => {

@@ -75,6 +75,11 @@ test("a user import matches a unique name to its account, and asks about two peo
   ]);
   assert.equal(faulty.refused.length, 1);
   assert.doesNotMatch(JSON.stringify(faulty.leaving), /paul/, "a refused row is no departure");
+  const damaged = await send("school-year/preview?group=pupils&leave=4100000000000", [
+    "login;name",
+    "#REF!;Paul Roux",
+  ]);
+  assert.doesNotMatch(JSON.stringify(damaged.leaving), /paul/, "nor is a row with a damaged login");
 
   const newcomers = [head, "ROUX;Paul;6C", ...["A", "B", "C", "D"].map((name) => `${name};Eva;6C`)];
   assert.deepEqual(kinds(await send("imports", newcomers)), ["2 doubt"], "a list of new people moves nobody");

@@ -83,7 +83,16 @@ test("a payment provider account is set up, tested and opened to users without e
   });
   assert.deepEqual(
     compared.json,
-    { lines: 1, total: 100_000, differences: [], refused: [], others: 0, inCents: false },
+    {
+      lines: 1,
+      total: 100_000,
+      differences: [],
+      refused: [],
+      ignored: [],
+      unused: [],
+      others: 0,
+      inCents: false,
+    },
     compared.text,
   );
   const file = join(it.data, "statement.csv");

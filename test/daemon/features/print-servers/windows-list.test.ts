@@ -1,9 +1,12 @@
 // Tests parsing exported queue lists of Windows print servers, and the scripts generated from them.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
 import {
-  rowsOfJson,
-  rowsOfSheet,
+  objectsOfJson,
+  parseWindowsRows,
+  tablesOfObjects,
+  tablesOfSheet,
   toWindowsQueues,
 } from "../../../../daemon/features/print-servers/windows-list.ts";
 import {
@@ -17,11 +20,11 @@ import { decodeText } from "../../../../daemon/runtime/text.ts";
 const utf16 = (text: string): Uint8Array => Buffer.from(`\ufeff${text}`, "utf16le");
 
 async function queuesIn(bytes: Uint8Array) {
-  const json = rowsOfJson(decodeText(bytes));
-  if (json) return toWindowsQueues(json);
-  const rows = await readSheetRows(bytes);
+  const objects = objectsOfJson(decodeText(bytes));
+  const rows = objects ? [] : await readSheetRows(bytes);
   assert.ok(typeof rows !== "string", String(rows));
-  return toWindowsQueues(rowsOfSheet(rows));
+  const tables = finishAtOnce(objects ? tablesOfObjects(objects) : tablesOfSheet(rows));
+  return toWindowsQueues(finishAtOnce(parseWindowsRows(tables)).rows);
 }
 
 const summarize = ({
@@ -86,7 +89,7 @@ test("an imported Windows LPR port keeps its queue name and driver language, and
 
 test("importing a file that is not a list of Windows print queues finds no queues", async () => {
   assert.deepEqual(await queuesIn(Buffer.from("Nom;Classe\nAmélie;2 A\n")), []);
-  assert.equal(rowsOfJson("{"), undefined);
+  assert.equal(objectsOfJson("{"), undefined);
 });
 
 test("printer names are escaped in generated PowerShell scripts", () => {

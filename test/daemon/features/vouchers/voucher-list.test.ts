@@ -47,7 +47,7 @@ test("the voucher import does not mistake a serial number for a value, or an iss
     "ended",
     "bad-credit",
     "no-value",
-    "spoilt-card",
+    "shortened",
     "bad-code",
     "total",
   ];

@@ -125,3 +125,14 @@ test("syncing users from an Excel workbook reads one sheet and names the sheets 
   assert.deepEqual(await school.waitForRun(), { counts: [0, 0, 0], problem: undefined, rows: [] });
   assert.equal(await readSentence(), undefined);
 });
+
+test("a damaged cell of a synchronised list takes nothing away, and a damaged key makes nobody leave", async () => {
+  await using school = await openSchool();
+  const { send, user } = school;
+  const head = "Login;Matricule;Classe;Carte";
+  await send([head, "lea;1001;3E2;C0FFEE01", "hugo;1002;6A;", "zoe;1003;6A;"]);
+  const { cards } = user("lea") ?? assert.fail();
+  const run = await send([head, "lea;1001;3,00E+02;4,56E+15", "hugo;1,00E+03;6A;", "#REF!;#REF!;6A;"]);
+  assert.deepEqual([run.counts[0], run.counts[2], run.rows], [0, 0, ["2", "2", "3", "4", "3"]]);
+  assert.deepEqual([user("lea")?.department, user("lea")?.cards], ["3E2", cards]);
+});

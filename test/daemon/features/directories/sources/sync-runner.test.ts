@@ -278,7 +278,7 @@ test("syncing a user list reports damaged card numbers, overlong names, invalid 
     assert.deepEqual(
       runs.problems(school).map(({ row, why }) => [row, why]),
       [
-        ["3", "spoilt-card"],
+        ["3", "shortened"],
         ["4", "too-long"],
         ["6", "bad-login"],
         ["7", "card-twice"],

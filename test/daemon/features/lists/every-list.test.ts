@@ -1,0 +1,109 @@
+// Tests that every kind of list names what it does not use, and refuses what a spreadsheet has damaged.
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { test } from "node:test";
+import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
+import writeWorkbook from "write-excel-file/node";
+import { findDamage } from "../../../../daemon/runtime/sheets/damage.ts";
+import { listKinds, startListBox } from "./every-list-fixture.ts";
+
+/** Writes a workbook with the list, a second sheet and a hidden one. */
+async function toWorkbook(lines: readonly string[]): Promise<Buffer> {
+  const data = lines.map((line) => line.split(";").map((value) => ({ value })));
+  const parts = unzipSync(
+    await writeWorkbook(["List", "More", "Old"].map((sheet) => ({ sheet, data }))).toBuffer(),
+  );
+  const index = strFromU8(parts["xl/workbook.xml"] ?? assert.fail());
+  return Buffer.from(
+    zipSync({ ...parts, "xl/workbook.xml": strToU8(index.replace('name="Old"', '$& state="hidden"')) }),
+  );
+}
+
+test("every kind of list names its unused sheets, columns and rows, and refuses damaged identifiers", async (t) => {
+  const { it, send, quoin } = await startListBox(t);
+  const damaged = ["1,23E+15", "1234567890123450", "03-Mar", "#REF!"];
+  for (const [kind, { route, command, lines }] of Object.entries(listKinds)) {
+    const [head, row] = lines;
+    const rows = damaged.map((cell) => row.replace(/^[^;]*/, cell));
+    const workbook = await toWorkbook(["Our export", `${head};Shelf`, `${row};upper;stray`, ...rows]);
+    const file = `${it.data}/list.xlsx`;
+    await writeFile(file, workbook);
+    const answer = command
+      ? JSON.stringify(await quoin(`${command} ${file}`))
+      : (await send(route, workbook)).text;
+    for (const part of [
+      "Left out: More, Old.",
+      `Columns ignored: Shelf, ${head.split(";").length + 2}.`,
+      "1 row not used: row 1.",
+      "shortened this number (1,23E+15)",
+      "rounded 1234567890123450",
+      "“03-Mar” looks like a date",
+      "“#REF!” is a spreadsheet's error",
+    ])
+      assert.ok(answer.includes(part), `${kind} lacks ${part}: ${answer}`);
+  }
+});
+
+test("doubled columns, repeated headers, split counters and rows without a key are named", async (t) => {
+  const { send } = await startListBox(t);
+  const read = async (route: string, ...lines: readonly string[]) =>
+    (await send(route, lines.join("\n"))).json;
+  const rowsOf = ({ refused }: { refused: { row: number }[] }): number[] => refused.map(({ row }) => row);
+  const head = "login;email;email;card;groups";
+  const people = await read(
+    "imports/preview",
+    head,
+    "zoe;z@a.example;y@a.example;1234567890123450;CN=x",
+    head,
+    "max;;;1234567890123451;",
+  );
+  assert.deepEqual([people.added, rowsOf(people), people.ignored], [2, [3], ["email"]]);
+  assert.match(people.unused.join(), /Column 3 \(“email”\) is ignored.*Column 5 \(“groups”\)/);
+  const counters = await read(
+    "copiers/library/codes",
+    "Account Name,Copy Black,Copy Black",
+    "ann,5,9",
+    "ann,50,9",
+    ",7,7",
+    "bob,1,012,3",
+  );
+  assert.deepEqual([counters.pages, rowsOf(counters), counters.ignored], [5, [3, 4, 5], ["Copy Black", "4"]]);
+  const boxes = await read("cluster/invitations", "Lieu;Nom", "Quai;port", "Gare;");
+  assert.deepEqual([boxes.boxes[0].name, rowsOf(boxes)], ["port", [3]]);
+  const printers = [
+    { Name: "a", PortName: "p", Shared: true },
+    { Name: "b", PortName: "" },
+  ];
+  const queues = await read("print-servers/windows/preview", JSON.stringify(printers));
+  assert.deepEqual([queues.ignored, rowsOf(queues)], [["Shared"], [2]]);
+});
+
+test("damage is recognised in the forms that spreadsheets write, and similar codes pass", () => {
+  for (const cell of [
+    "4E+15",
+    "4.0E15",
+    "3,00E+02",
+    "06-janv.",
+    "Jan-45",
+    "3/4/26",
+    "2026-03-04",
+    "123456.0",
+    "1,234,567",
+    "#NOM?",
+    "#N/A",
+    "#####",
+  ])
+    assert.ok(findDamage(cell, "code"), cell);
+  for (const cell of [
+    "4E123456",
+    "3E2",
+    "123,45678",
+    "12-03-45",
+    "marc-12",
+    "123456789012340",
+    "0123456789012340",
+    "10.0.0.5",
+    "#12",
+  ])
+    assert.equal(findDamage(cell, "code"), undefined, cell);
+});
