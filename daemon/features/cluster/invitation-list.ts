@@ -39,8 +39,8 @@ export function* parseInvitedBoxes(rows: readonly SheetRow[]) {
   if (!fields.includes("place")) fields[1] ??= "place";
   const table = buildImportTable(rows, { rules, headAt, fields });
   const parseRow = (each: SheetRow): InvitedBox | RefusedCell => {
-    const [name] = cellsOfField(table, each, "name");
-    if (name === undefined) return { row: each.row, why: "unnamed", what: "" };
+    const [name = ""] = cellsOfField(table, each, "name");
+    if (!/[\p{L}\p{N}]/u.test(name)) return { row: each.row, why: "unnamed", what: "" };
     if (isTotalLabel(name)) return { row: each.row, why: "total", what: "" };
     const place = cellsOfField(table, each, "place")[0]?.slice(0, maxPlaceLength);
     return { name: isName(name) ? name : suggestUnusedName(name, new Set()), ...defined({ place }) };

@@ -33,7 +33,7 @@ export function readRowAmount(
   problem: string | undefined,
 ): number | undefined {
   const [cell] = cellsOfField(table, row, "credit");
-  if (cell === undefined || problem === "total" || problem === "no-person") return 0;
+  if (cell === undefined || problem === "total" || problem === "header" || problem === "no-person") return 0;
   const isUnclear = problem === "extra-cells" || problem === "two-values" || problem === "bad-credit";
   return isUnclear ? undefined : parseAmountCell(cell, currency);
 }

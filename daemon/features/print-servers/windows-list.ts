@@ -2,6 +2,7 @@
 // tables, as CSV or JSON. Pure.
 import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
 import { isJson } from "../../runtime/json-limits.ts";
+import { normalizeHeader } from "../../runtime/sheets/cells.ts";
 import type { SheetRow } from "../../runtime/sheets/sheet.ts";
 import {
   buildImportTable,
@@ -50,8 +51,8 @@ const rules: FieldRules<Column> = {
     lprqueue: "name",
   },
 };
-const fieldOf = (head: string): Column | undefined =>
-  usedColumns.find((name) => name === head.trim().toLowerCase());
+const fieldsByHead = new Map<string, Column>(usedColumns.map((name) => [name, name]));
+const fieldOf = (head: string): Column | undefined => fieldsByHead.get(normalizeHeader(head));
 const toTable = (rows: readonly SheetRow[], headAt = 0): WindowsTable =>
   buildImportTable(rows, { rules, headAt, fields: rows[headAt]?.cells.map(fieldOf) ?? [] });
 
@@ -133,6 +134,9 @@ function parseRow(table: WindowsTable, each: SheetRow): Row | RefusedCell<string
     ),
   );
   if (!values.name) return { row: each.row, why: "unnamed", what: "" };
+  const { portnumber = "0" } = values;
+  if (!/^\d*(?:\.0)?$/.test(portnumber) || Number(portnumber) > 65_535)
+    return { row: each.row, why: "bad-port", what: truncateCell(portnumber) };
   const lacksPort = !values.portname && table.columns.some(({ field }) => field === "portname");
   return lacksPort ? { row: each.row, why: "no-port", what: truncateCell(values.name) } : values;
 }
@@ -170,10 +174,10 @@ function addressOf(row: Row, port: Row): Pick<WindowsQueue, "uri" | "why"> {
   const at = host.includes(":") ? `[${host}]` : host;
   const queue = read("lprqueuename") || read("lprqueue");
   const number = Number(read("portnumber"));
-  const takes = /pcl ?(?:6|xl)/i.test(driver) ? "?takes=PCLXL" : /pcl/i.test(driver) ? "?takes=PCL" : "";
+  const takes = /pcl\s?(?:6|xl)/i.test(driver) ? "?takes=PCLXL" : /pcl/i.test(driver) ? "?takes=PCL" : "";
   if (/^(?:2|lpr)$/i.test(read("protocol")))
     return /^[\w.~-]+$/.test(queue) ? { uri: `lpd://${at}/${queue}${takes}` } : { why: "server" };
-  const isCustomPort = number > 0 && number < 65_536 && number !== 9100 && number !== 515;
+  const isCustomPort = number > 0 && number !== 9100 && number !== 515;
   return { uri: `socket://${at}${isCustomPort ? `:${number}` : ""}${takes}` };
 }
 

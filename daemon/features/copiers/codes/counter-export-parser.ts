@@ -142,7 +142,7 @@ function sum(values: readonly (number | undefined)[]): number | undefined {
 
 /** Ricoh protects leading zeros from spreadsheets by writing [00123]. */
 const cleanCell = (cell: string): string =>
-  unwrapCode(cell.trim())
+  unwrapCode(cell.trim().normalize())
     .replace(/^\[(.*)\]$/, "$1")
     .trim();
 

@@ -140,6 +140,7 @@ export const imports = {
   "import.why.name-twice": "This name is already on row {what}.",
   "import.why.no-code": "No code.",
   "import.why.bad-count": "A counter of {what} is not a whole number.",
+  "import.why.bad-port": "“{what}” is not a port number.",
   "import.why.no-port": "“{what}” has no port.",
   "import.why.nobody-leaves":
     "Until this row is corrected, people who are missing from the list keep their accounts.",

@@ -148,6 +148,7 @@ export const imports: Translation<typeof english> = {
   "import.why.no-code": "Pas de code.",
   "import.why.bad-count": "Un compteur de {what} n'est pas un nombre entier.",
   "import.why.no-port": "« {what} » n'a pas de port.",
+  "import.why.bad-port": "« {what} » n'est pas un numéro de port.",
   "import.why.nobody-leaves":
     "Tant que cette ligne n'est pas corrigée, les personnes absentes de la liste gardent leur compte.",
   "import.price.bad-vat": "« {what} » n'est pas un taux de TVA. Écrivez par exemple 20 %.",

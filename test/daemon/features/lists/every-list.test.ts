@@ -73,9 +73,10 @@ test("doubled columns, repeated headers, split counters and rows without a key a
   const printers = [
     { Name: "a", PortName: "p", Shared: true },
     { Name: "b", PortName: "" },
+    { Name: "p", PortNumber: "9.101" },
   ];
   const queues = await read("print-servers/windows/preview", JSON.stringify(printers));
-  assert.deepEqual([queues.ignored, rowsOf(queues)], [["Shared"], [2]]);
+  assert.deepEqual([queues.ignored, rowsOf(queues)], [["Shared"], [2, 3]]);
 });
 
 test("damage is recognised in the forms that spreadsheets write, and similar codes pass", () => {
