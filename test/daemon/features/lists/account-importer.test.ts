@@ -118,7 +118,7 @@ test("the import of shared accounts skips separator lines", async (t) => {
     choices,
   );
   assert.ok(!isRefusal(looked));
-  assert.deepEqual([looked.added, ...looked.refused.map(({ why }) => why)], [1, "no-name", "no-name"]);
+  assert.deepEqual([looked.added, ...looked.refused.map(({ why }) => why)], [1, "unnamed", "unnamed"]);
 });
 
 test("PaperCut's shared accounts are imported as billing codes, with their members and balance", async (t) => {
@@ -153,9 +153,9 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
     [
       [2, "unknown-people", "ghost"],
       [3, "debt", "Library"],
-      [5, "no-name", ""],
+      [5, "unnamed", ""],
       [6, "bad-credit", "much"],
-      [7, "twice", "1"],
+      [7, "name-twice", "1"],
     ],
   );
   assert.deepEqual(

@@ -27,8 +27,8 @@ test("each row of a price list becomes a price profile, with the A3 factor deriv
     refused.map(({ row, why }) => [row, why]),
     [
       [4, "a3-differs"],
-      [5, "twice"],
-      [6, "no-name"],
+      [5, "name-twice"],
+      [6, "unnamed"],
       [7, "no-price"],
     ],
   );
