@@ -1,5 +1,5 @@
 // Calculates how pages fit on paper of another size.
-import { type PackedFacts, pagesOf, type Ticket } from "./document.ts";
+import { type PackedFacts, pagesOf, type Ticket, type Tally } from "./document.ts";
 import {
   dimensionsOf,
   isSameSize,
@@ -9,8 +9,11 @@ import {
   sizeClass,
   sizeOfMedia,
   usualPapers,
+  bareMediaName,
+  toMillimetres,
 } from "./paper-size.ts";
 import { listSheetNames, type PrinterPaper, takesMedia } from "./paper-choice.ts";
+import { nameCustomSize } from "./custom-sizes.ts";
 
 /** Lists the sizes of the selected pages, each once. Undefined stands for pages whose dimensions are not known. */
 export function listPageSizes(facts: PackedFacts, ticket: Ticket): readonly (PaperSize | undefined)[] {
@@ -61,17 +64,13 @@ export function withCommonestPaper(
   // standard size.
   if (sides.size > 1 ? !isLaidOut : !hasUnusualSize) return ticket;
   const [commonestSize] = [...sides].toSorted(([, a], [, b]) => b - a)[0] ?? [];
-  const usual = [
-    capabilities.mediaDefault ?? "",
-    ...usualPapers.filter((each) => takesMedia(capabilities, each)),
-    ...usualPapers,
-  ].filter(sizeOfMedia);
-  return {
-    ...ticket,
-    media:
-      [...usual, ...listSheetNames(capabilities)].find((each) => mediaSize(each) === commonestSize) ??
-      (usual[0] as string),
-  };
+  // Delivery would fail on a paper that the printer does not list.
+  const usual = [capabilities.mediaDefault ?? "", ...usualPapers].filter(
+    (each) => sizeOfMedia(each) && takesMedia(capabilities, each),
+  );
+  const media =
+    [...usual, ...listSheetNames(capabilities)].find((each) => mediaSize(each) === commonestSize) ?? usual[0];
+  return media === undefined ? ticket : { ...ticket, media };
 }
 
 /** Finds the printer's envelope, card or label that has the size of all pages. */
@@ -85,3 +84,19 @@ const findUnusualPaper = (
         return pages.every((page) => page && sheet && isSameSize(page, sheet));
       })
     : undefined;
+
+/**
+ * Returns the paper onto which a printer without A4 or Letter, such as one for labels or photos, would put pages
+ * of a size that it does not take. Naming that paper lets the change be shown and priced.
+ */
+export function findSpecialPaper(pages: Tally, printer: PrinterPaper): string | undefined {
+  if (usualPapers.some((name) => takesMedia(printer, name))) return undefined;
+  const names = listSheetNames(printer);
+  const sheets = names.map(sizeOfMedia).filter((sheet) => sheet !== undefined);
+  const isTaken = (page: PaperSize | undefined): boolean =>
+    !page ||
+    sheets.some((sheet) => isSameSize(page, sheet)) ||
+    takesMedia(printer, nameCustomSize(toMillimetres(page)));
+  if (pages.map(dimensionsOf).every(isTaken)) return undefined;
+  return names.find((name) => name === bareMediaName(printer.mediaDefault ?? "")) ?? names[0];
+}

@@ -40,7 +40,7 @@ export function describeResizing(
   const isChosen = named !== undefined && isSameSize(named, sheet);
   const isDearer =
     quoteDocument(facts, ticket, prices).total > quoteDocument(facts, onOwnPaper, prices).total;
-  const asks = !isChosen && (isDearer || !pages.every((page) => isExpected(page, sheet, ticket)));
+  const asks = !isChosen && (isDearer || !pages.every((page) => page && isExpected(print, page, sheet)));
   const resized = mergeOddSizes(pages).map((page) => ({
     ...findOutcome(print, page, sheet),
     from: page ? nameSize(page) : "",
@@ -59,11 +59,14 @@ function mergeOddSizes(pages: readonly (PaperSize | undefined)[]): readonly (Pap
 
 const isOfficePaper = (size: PaperSize): boolean => ["a4", "letter"].includes(sizeClass(...size));
 
-/** A4 and Letter stand in for each other, and a handout with several slides on a side belongs on one of them. */
-const isExpected = (page: PaperSize | undefined, sheet: PaperSize, { numberUp }: Ticket): boolean =>
-  page !== undefined &&
-  isOfficePaper(sheet) &&
-  (numberUp > 1 ? !isLarge(sizeClass(...page)) : isOfficePaper(page));
+/**
+ * A4 and Letter stand in for each other, and a handout with several slides on a side belongs on one of them. A
+ * photo has no size of its own, and only counts as one of the two.
+ */
+function isExpected({ ticket, format }: PlannedPrint, page: PaperSize, sheet: PaperSize): boolean {
+  if (isOfficePaper(page)) return isOfficePaper(sheet) || format === "image/jpeg";
+  return ticket.numberUp > 1 && isOfficePaper(sheet) && !isLarge(sizeClass(...page));
+}
 
 type Outcome = Pick<SizeChange, "outcome" | "percent">;
 

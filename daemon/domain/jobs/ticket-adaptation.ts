@@ -15,6 +15,7 @@ import { chooseSubstitutePaper, takesMedia } from "./paper-choice.ts";
 import { mediaSize } from "./paper-size.ts";
 import { paperInTray } from "./print-options.ts";
 import { type Capabilities, defaultCapabilities } from "../printers/printer-capabilities.ts";
+import { findSpecialPaper } from "./page-fitting.ts";
 
 /**
  * Adapts a job's print settings (its ticket) to a printer. On a monochrome printer the job is printed and
@@ -166,7 +167,7 @@ function chooseMediaToSend(
   pages: Tally,
   capabilities: Capabilities,
 ): string | undefined {
-  const substitute = chooseSubstitutePaper(pages, capabilities);
+  const substitute = chooseSubstitutePaper(pages, capabilities) ?? findSpecialPaper(pages, capabilities);
   if (requestedMedia === undefined) return substitute;
   const size = mediaSize(requestedMedia);
   return !takesMedia(capabilities, requestedMedia) &&
