@@ -12,7 +12,7 @@ import {
 } from "./document.ts";
 import { driverOmissions } from "./driver-file.ts";
 import { chooseSubstitutePaper, takesMedia } from "./paper-choice.ts";
-import { mediaSize } from "./paper-size.ts";
+import { mediaSize, dimensionsOf, isSameSize, sizeOfMedia } from "./paper-size.ts";
 import { paperInTray } from "./print-options.ts";
 import { type Capabilities, defaultCapabilities } from "../printers/printer-capabilities.ts";
 import { findSpecialPaper } from "./page-fitting.ts";
@@ -135,7 +135,8 @@ function listPaperOmissions(
 ): readonly OmittedOption[] {
   if (sentMedia === undefined || sentMedia === requestedMedia) return [];
   const size = mediaSize(sentMedia);
-  if (requestedPages.every((each) => each.size === size && size !== "other")) return [];
+  const sheet = sizeOfMedia(sentMedia);
+  if (sheet && requestedPages.map(dimensionsOf).every((page) => page && isSameSize(page, sheet))) return [];
   if (requestedPages.some((each) => each.size === "a3") && size !== "a3") return ["a3"];
   return [size === "a4" || size === "letter" || size === "a3" ? `on-${size}` : "on-other"];
 }

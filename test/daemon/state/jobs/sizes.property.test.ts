@@ -12,6 +12,8 @@ import { keys } from "../../../../daemon/state/keys.ts";
 import { fc } from "../../../runner/properties.ts";
 import { asAmelie, byBox, printedEvidence } from "../school.ts";
 import { pointsPerMm, type SizedJob, sendSizedJob } from "./sized-jobs.ts";
+import { listOmittedOptions } from "../../../../daemon/domain/jobs/ticket-adaptation.ts";
+import { plainTicket } from "../../../../daemon/domain/jobs/document.ts";
 
 type Size = SizedJob["pages"][number];
 
@@ -124,6 +126,8 @@ function printAndCheck(job: SizedJob): readonly string[] {
     return sheet;
   });
   const worth = sendSizedJob({ pages: printed, printer: { media: [] } }).quote();
+  const warnings = listOmittedOptions(plainTicket, facts, capabilities);
+  if (!shown.resized && !job.ticket?.media) assert.deepEqual(warnings, [], "a kept size has no warning");
   const { charged } = world.must({
     name: "settle",
     by: byBox,
