@@ -12,8 +12,8 @@ import {
   bareMediaName,
   toMillimetres,
 } from "./paper-size.ts";
-import { listSheetNames, type PrinterPaper, takesMedia } from "./paper-choice.ts";
 import { nameCustomSize } from "./custom-sizes.ts";
+import { hasRoll, listSheetNames, type PrinterPaper, takesMedia } from "./paper-choice.ts";
 
 /** Lists the sizes of the selected pages, each once. Undefined stands for pages whose dimensions are not known. */
 export function listPageSizes(facts: PackedFacts, ticket: Ticket): readonly (PaperSize | undefined)[] {
@@ -47,6 +47,7 @@ export function withCommonestPaper(
   capabilities: PrinterPaper,
   isLaidOut: boolean,
 ): Ticket {
+  if (!isLaidOut && hasRoll(capabilities)) return ticket;
   const own = isLaidOut ? undefined : findUnusualPaper(listPageSizes(facts, ticket), capabilities);
   if (own !== undefined) return { ...ticket, media: own };
   const defaultSize = mediaSize(capabilities.mediaDefault);

@@ -85,6 +85,9 @@ export function findPrinterMedia(printer: PrinterPaper, media: string): string |
 export const takesMedia = (printer: PrinterPaper, media: string): boolean =>
   findPrinterMedia(printer, media) !== undefined;
 
+/** Whether the printer cuts paper to the size of each page. */
+export const hasRoll = (printer: PrinterPaper): boolean => stockOf(printer).rolls.length > 0;
+
 /** Lists the bare names of a printer's papers of a fixed size. */
 export const listSheetNames = (printer: PrinterPaper): readonly string[] =>
   stockOf(printer).sheets.map(({ name }) => name);

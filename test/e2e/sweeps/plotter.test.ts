@@ -8,7 +8,7 @@ import { noIppeveprinter, startIppeveprinter } from "../../fakes/ippeveprinter.t
 import { pdfBytes } from "../../fixtures/pdf-bytes.ts";
 import { needs } from "../../setup/tools.ts";
 import { furnishBox, printJob, removeDirectory } from "../box-process.ts";
-import { browserTestMs as timeout } from "../browser.ts";
+import { sizes, browserTestMs as timeout } from "../browser.ts";
 import { openConsole } from "../console.ts";
 import { fetchUser, releaseWithCard, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
 import { startHostedBox } from "../hosted-box.ts";
@@ -53,6 +53,10 @@ test("a banner keeps its size and costs its area, whether or not the client name
   await page.getByRole("option", { name: "By the square metre" }).click();
   await page.getByLabel("1 m² in black").fill("0.20");
   await page.getByLabel("1 m² in colour").fill("3");
+  await admin.picture("plotter-prices");
+  await page.setViewportSize(sizes.phone);
+  await page.getByLabel("1 m² in colour").scrollIntoViewIfNeeded();
+  await admin.picture("plotter-prices-phone");
   await admin.assertAccessible();
   await page.getByRole("button", { name: "Save" }).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });

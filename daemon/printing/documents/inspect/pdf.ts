@@ -45,12 +45,25 @@ export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promi
   const { length } = document;
   if (parsed?.colorUpdate) document.append(parsed.colorUpdate);
   try {
-    return await drawPages(document, parsed?.tree, tools);
+    const { settings } = tools;
+    const dpi = (parsed?.tree.pages ?? []).reduce(
+      (lowest, page) => Math.min(lowest, highestDpiOf(page, settings)),
+      settings.dpi,
+    );
+    return await drawPages(document, parsed?.tree, { ...tools, settings: { ...settings, dpi } });
   } finally {
     document.truncate(length);
     if (parsed?.printUpdate) document.append(parsed.printUpdate);
   }
 }
+
+/** A document with a banner is rendered more coarsely so that it fits in memory. This allows about 13 m² a page. */
+const minBannerDpi = 20;
+
+const highestDpiOf = (
+  { width, height }: PdfPageTree["pages"][number],
+  { maxPagePixels }: InspectSettings,
+): number => Math.floor(72 * Math.sqrt(maxPagePixels / Math.max(1, width * height)));
 
 async function drawPages(
   document: HeldDocument,
@@ -103,7 +116,7 @@ function readTree(document: HeldDocument, settings: InspectSettings): ParsedTree
     const tree = walkPages(file, settings.maxPages);
     if (isRefusal(tree)) return tree;
     const oversizedIndex = tree.pages.findIndex(
-      ({ width, height }) => ((width * height) / (72 * 72)) * settings.dpi ** 2 > settings.maxPagePixels,
+      (page) => highestDpiOf(page, settings) < Math.min(minBannerDpi, settings.dpi),
     );
     if (oversizedIndex >= 0) return refuse("document-too-large", { page: oversizedIndex + 1 });
     const { corrections, colorCorrections } = tree;
