@@ -47,11 +47,32 @@ export const formatSizeFactors = (language: Language, sizes: Readonly<Record<str
     .map(([size, permille]) => `${sizeLabel(language, size)} × ${formatCount(language, permille / 1000)}`)
     .join(", ");
 
+interface PriceWords {
+  readonly language: Language;
+  readonly money: (amount: number) => string;
+}
+
+interface LargeFormatView {
+  readonly by: "area" | "length";
+  readonly mono: number;
+  readonly color: number;
+}
+
 /** Describes prices by area or by length. Returns "" if there are none. */
 export const formatLargeFormat = (
-  { language, money }: { readonly language: Language; readonly money: (amount: number) => string },
-  prices: { readonly by: "area" | "length"; readonly mono: number; readonly color: number } | undefined,
+  { language, money }: PriceWords,
+  prices: LargeFormatView | undefined,
 ): string =>
   prices
     ? say(language, `price.large.${prices.by}`, { mono: money(prices.mono), color: money(prices.color) })
     : "";
+
+/** Describes both the factors and the prices of large formats, for a cell of a table. */
+export const formatSizePrices = (
+  words: PriceWords,
+  sizes: Readonly<Record<string, number>>,
+  largeFormat: LargeFormatView | undefined,
+): string =>
+  [formatSizeFactors(words.language, sizes), formatLargeFormat(words, largeFormat)]
+    .filter(Boolean)
+    .join(", ");

@@ -33,6 +33,9 @@ export const pricedSizes: readonly PricedSize[] = [...sheets.map(([name]) => nam
 
 export type SizeFactors = Readonly<Partial<Record<PricedSize, number>>>;
 
+/** The highest factor, in permille. A higher one is more likely a mistake than a price. */
+export const maxSizeFactor = 100_000;
+
 export const largeFormatMeasures = ["area", "length"] as const;
 
 /** Prices of a square metre of a page, or of a metre of its longer side. */

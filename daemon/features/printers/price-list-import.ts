@@ -1,6 +1,13 @@
 // Parses a price list from another product or a spreadsheet: one price profile per row, with columns
 // recognised by their headers. Pure.
 import { defined } from "../../domain/defined.ts";
+import {
+  largeFormatMeasures,
+  type LargeFormatPrices,
+  maxSizeFactor,
+  type PricedSize,
+  type SizeFactors,
+} from "../../domain/jobs/size-price.ts";
 import { finishAtOnce } from "../../domain/long-work.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import {
@@ -21,7 +28,7 @@ import {
   parseTableRows,
   type RefusedCell,
 } from "../../runtime/sheets/table.ts";
-import type { priceFields } from "./routes/prices.ts";
+import { priceFields } from "./routes/prices.ts";
 export type PriceField = (typeof priceFields)[number];
 
 const headersByField: Readonly<Record<PriceField, string>> = {
@@ -30,6 +37,16 @@ const headersByField: Readonly<Record<PriceField, string>> = {
   color: "couleur color colour a4couleur a4color a4colour prixcouleur colorcost colourcost",
   a3: "a3 a3nb a3noiretblanc a3mono a3blackandwhite",
   a3Color: "a3couleur a3color a3colour",
+  a2: "a2 a2nb a2noiretblanc a2mono a2blackandwhite",
+  a2Color: "a2couleur a2color a2colour",
+  a1: "a1 a1nb a1noiretblanc a1mono a1blackandwhite",
+  a1Color: "a1couleur a1color a1colour",
+  a0: "a0 a0nb a0noiretblanc a0mono a0blackandwhite",
+  a0Color: "a0couleur a0color a0colour",
+  area: "m2 prixaum2 perm2 priceperm2 m2nb m2noiretblanc m2mono m2blackandwhite",
+  areaColor: "m2couleur m2color m2colour",
+  length: "metre prixaumetre permetre pricepermetre metrenb metrenoiretblanc metremono metreblackandwhite",
+  lengthColor: "metrecouleur metrecolor metrecolour",
   sheet: "feuille papier sheet paper costpersheet prixparfeuille",
   vat: "tva vat tauxdetva vatrate",
 };
@@ -41,13 +58,22 @@ export interface ListedPrice {
   readonly color: Money;
   /** The A3 price as a multiple of A4, in permille. Absent if the list has no A3 price. */
   readonly a3?: number;
+  /** The factors of larger sizes. */
+  readonly sizes?: SizeFactors;
+  readonly largeFormat?: LargeFormatPrices;
   readonly sheet?: Money;
   /** Rate of VAT, in permille. */
   readonly vat?: number;
 }
 
 /** The reasons for skipping a row. Each has a translated message. */
-export type PriceProblem = CellProblem | "no-price" | "bad-vat" | "a3-differs";
+export type PriceProblem =
+  | CellProblem
+  | "no-price"
+  | "bad-vat"
+  | "a3-differs"
+  | "size-differs"
+  | "two-measures";
 
 export interface PriceList {
   readonly table: ImportTable<PriceField>;
@@ -82,7 +108,7 @@ export function parsePriceList(
   return { table, prices, refused };
 }
 
-const amountFields = ["mono", "color", "a3", "a3Color", "sheet"] as const;
+const amountFields = priceFields.filter((field) => field !== "name" && field !== "vat");
 const rules: FieldRules<PriceField> = { identifying: { name: "name" }, amounts: [...amountFields, "vat"] };
 
 function parsePriceRow(
@@ -101,22 +127,47 @@ function parsePriceRow(
   if (unread !== undefined || mono === undefined)
     return { row, why: "no-price", what: cell(unread ?? "mono") };
   const color = amount("color") ?? mono;
-  const [a3, another] = new Set(
-    [sizeFactorOf(amount("a3"), mono), sizeFactorOf(amount("a3Color"), color)].filter(
-      (times) => times !== undefined,
-    ),
-  );
-  // A price profile has only one factor from A4 to A3 prices, so refuse a row in which black and colour would
-  // need different factors.
-  if (another !== undefined || a3 === 0 || a3 === Number.POSITIVE_INFINITY)
-    return { row, why: "a3-differs", what: cell("name") };
+  const factors: Partial<Record<PricedSize, number>> = {};
+  for (const size of ["a3", "a2", "a1", "a0"] as const) {
+    const [factor, another] = new Set(
+      [sizeFactorOf(amount(size), mono), sizeFactorOf(amount(`${size}Color`), color)].filter(
+        (times) => times !== undefined,
+      ),
+    );
+    if (factor === undefined) continue;
+    // A price profile has only one factor for each size, so refuse a row in which black and colour would need
+    // different factors.
+    if (another !== undefined || factor === 0 || factor > maxSizeFactor)
+      return size === "a3"
+        ? { row, why: "a3-differs", what: cell("name") }
+        : { row, why: "size-differs", what: size.toUpperCase() };
+    factors[size] = factor;
+  }
+  const { a3, ...sizes } = factors;
+  const [largeFormat, otherMeasure] = largeFormatMeasures.flatMap((by) => {
+    const black = amount(by) ?? amount(`${by}Color`);
+    return black === undefined ? [] : [{ by, mono: black, color: amount(`${by}Color`) ?? black }];
+  });
+  if (otherMeasure) return { row, why: "two-measures", what: cell("name") };
   const vat = cell("vat") === "" ? undefined : parseVatPermille(cell("vat"), currency);
   if (vat === undefined && cell("vat") !== "") return { row, why: "bad-vat", what: cell("vat") };
-  return { row, name, mono, color, ...defined({ a3, sheet: amount("sheet"), vat }) };
+  return {
+    row,
+    name,
+    mono,
+    color,
+    ...defined({
+      a3,
+      sizes: Object.keys(sizes).length > 0 ? sizes : undefined,
+      largeFormat,
+      sheet: amount("sheet"),
+      vat,
+    }),
+  };
 }
 
 /**
- * The ratio of the A3 price to the A4 price, in permille. Undefined if there is no A3 price or both prices
+ * The ratio of a size's price to the A4 price, in permille. Undefined if there is no such price or both prices
  * are zero.
  */
 const sizeFactorOf = (large: Money | undefined, small: Money): number | undefined =>

@@ -10,7 +10,9 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
-import { formatFactor } from "./price-factors.ts";
+import { withRemovals } from "./price-facts.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { formatSizePrices } from "../../../daemon/words/size-prices.ts";
 import { pricesQuery } from "./queries.ts";
 
 const fields = [
@@ -19,6 +21,16 @@ const fields = [
   "color",
   "a3",
   "a3Color",
+  "a2",
+  "a2Color",
+  "a1",
+  "a1Color",
+  "a0",
+  "a0Color",
+  "area",
+  "areaColor",
+  "length",
+  "lengthColor",
   "sheet",
   "vat",
 ] as const satisfies readonly PriceFieldName[];
@@ -72,13 +84,13 @@ function ImportSummary({
       {prices.length > 0 && (
         <Table>
           <Table.Tbody>
-            {prices.map(({ name, mono, color, a3 }) => (
+            {prices.map(({ name, mono, color, a3, sizes, largeFormat }) => (
               <Table.Tr key={name}>
                 <Table.Td fw={550}>{name}</Table.Td>
                 <Table.Td className="figures">{money(mono)}</Table.Td>
                 <Table.Td className="figures">{money(color)}</Table.Td>
                 <Table.Td className="figures">
-                  {a3 === undefined ? "" : `A3 × ${formatFactor(language, a3)}`}
+                  {formatSizePrices({ language, money }, { ...omitUndefined({ a3 }), ...sizes }, largeFormat)}
                 </Table.Td>
               </Table.Tr>
             ))}
@@ -101,21 +113,26 @@ type ListedPrice = PriceListPreview["prices"][number];
 const setPrice = ({ name, a3, ...prices }: ListedPrice) =>
   callApi("PUT /api/v1/prices/{price}", {
     params: { price: name },
-    body: { ...prices, sizes: a3 === undefined ? {} : { a3 } },
+    body: { ...prices, sizes: { ...prices.sizes, ...omitUndefined({ a3 }) } },
   });
 
 /** Undoes the import of one price profile: restores its previous prices, or deletes it if it was new. */
-const restorePrice = (name: string, previous: PriceView | undefined): Promise<unknown> =>
-  previous
-    ? setPrice({
-        name,
-        mono: previous.mono,
-        color: previous.color,
-        a3: previous.sizes.a3 ?? 1000,
-        sheet: previous.sheet,
-        vat: previous.vat,
-      })
-    : callApi("DELETE /api/v1/prices/{price}", { params: { price: name } });
+function restorePrice(listed: ListedPrice, previous: PriceView | undefined): Promise<unknown> {
+  const params = { price: listed.name };
+  if (!previous) return callApi("DELETE /api/v1/prices/{price}", { params });
+  const { mono, color, sizes, largeFormat, sheet, vat } = withRemovals(previous, listed);
+  return callApi("PUT /api/v1/prices/{price}", {
+    params,
+    body: {
+      mono,
+      color,
+      sizes: { a3: 1000, ...sizes },
+      sheet,
+      vat,
+      ...(largeFormat === undefined ? {} : { largeFormat }),
+    },
+  });
+}
 
 function useSetPrices(close: () => void) {
   const { say } = useWords();
@@ -131,10 +148,10 @@ function useSetPrices(close: () => void) {
         sentence: say("import.prices.done", { n: prices.length }),
         undo: () =>
           Promise.all(
-            prices.map(({ name }) =>
+            prices.map((listed) =>
               restorePrice(
-                name,
-                existingPrices.find((price) => price.name === name),
+                listed,
+                existingPrices.find((price) => price.name === listed.name),
               ),
             ),
           ),

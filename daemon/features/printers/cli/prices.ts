@@ -17,7 +17,7 @@ import { formatSkippedInput } from "../../../cli/list-files.ts";
 import { defined } from "../../../domain/defined.ts";
 import { formatPercent, readPercent } from "../../../words/format.ts";
 import { locales } from "../../../words/say.ts";
-import { formatLargeFormat, formatSizeFactors } from "../../../words/size-prices.ts";
+import { formatLargeFormat, formatSizeFactors, formatSizePrices } from "../../../words/size-prices.ts";
 import type { PriceView } from "../routes/prices.ts";
 import { collectPairs, parseOptionPrices, parsePairs } from "./print-options.ts";
 
@@ -68,13 +68,7 @@ export const priceCommands = noun("price", [
         ["thing.price", "name"],
         ["cli.head.mono", { money: "mono" }, "right"],
         ["cli.head.color", { money: "color" }, "right"],
-        [
-          "cli.head.sizes",
-          ({ sizes, largeFormat }) =>
-            [formatSizeFactors(context.language, sizes), formatLargeFormat(context, largeFormat)]
-              .filter(Boolean)
-              .join("; "),
-        ],
+        ["cli.head.sizes", ({ sizes, largeFormat }) => formatSizePrices(context, sizes, largeFormat)],
         ["admin.account.groups", ({ groups }) => formatFactors(context, groups)],
       ]),
   }),
@@ -90,13 +84,13 @@ export const priceCommands = noun("price", [
       for (const { name, a3, ...prices } of dryRun ? [] : value.prices)
         await client.call("PUT /api/v1/prices/{price}", {
           params: { price: name },
-          body: { ...prices, sizes: defined({ a3 }) },
+          body: { ...prices, sizes: { ...prices.sizes, ...defined({ a3 }) } },
         });
       const [, ...rows] = table(value.prices, [
         ["", "name"],
         ["", { money: "mono" }, "right"],
         ["", { money: "color" }, "right"],
-        ["", ({ a3 = 1000 }) => `A3 × ${formatFactor(context, a3)}`],
+        ["", ({ a3 = 1000, sizes, largeFormat }) => formatSizePrices(context, { a3, ...sizes }, largeFormat)],
       ]);
       const lines = [
         rows.length === 0 ? say("import.prices.none") : rows,

@@ -1,6 +1,11 @@
 // Routes of price profiles.
 import { z } from "zod";
-import { largeFormatMeasures, type PricedSize, pricedSizes } from "../../../domain/jobs/size-price.ts";
+import {
+  largeFormatMeasures,
+  maxSizeFactor,
+  type PricedSize,
+  pricedSizes,
+} from "../../../domain/jobs/size-price.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import {
   amount,
@@ -21,7 +26,7 @@ const forEachSize = <T>(factor: T) =>
  * visible in price lists.
  */
 const sizesIn = z
-  .strictObject(forEachSize(z.int().min(1).max(100_000).nullable().exactOptional()))
+  .strictObject(forEachSize(z.int().min(1).max(maxSizeFactor).nullable().exactOptional()))
   .meta(
     note(
       "permille of the price of A4; null removes a factor",
@@ -146,4 +151,22 @@ export const priceRoutes = defineRoutes("prices", {
 });
 
 /** The columns that an imported list of prices can have. */
-export const priceFields = ["name", "mono", "color", "a3", "a3Color", "sheet", "vat"] as const;
+export const priceFields = [
+  "name",
+  "mono",
+  "color",
+  "a3",
+  "a3Color",
+  "a2",
+  "a2Color",
+  "a1",
+  "a1Color",
+  "a0",
+  "a0Color",
+  "area",
+  "areaColor",
+  "length",
+  "lengthColor",
+  "sheet",
+  "vat",
+] as const;

@@ -38,3 +38,24 @@ test("PaperCut's printer list is imported with a single page price", async () =>
   const { prices } = await read("Printer Name\tCost per page\nlibrary\t0.08");
   assert.deepEqual(prices, [{ row: 2, name: "library", mono: 800, color: 800 }]);
 });
+
+test("a list prices posters by size, area or length, and a row that cannot be used is refused", () => {
+  const lines = [
+    "Name;Mono;A0;m²;m² colour;Per metre",
+    "wide;0.10;1.60;4;12;",
+    "both;0.10;;4;;3",
+    "dear;0.10;20;;;",
+  ];
+  const { prices, refused } = parsePriceList(
+    lines.map((line, n) => ({ row: n + 1, cells: line.split(";") })),
+    "EUR",
+  );
+  assert.deepEqual(
+    prices.map(({ sizes, largeFormat }) => [sizes, largeFormat]),
+    [[{ a0: 16_000 }, { by: "area", mono: 40_000, color: 120_000 }]],
+  );
+  assert.deepEqual(
+    refused.map(({ why }) => why),
+    ["two-measures", "size-differs"],
+  );
+});
