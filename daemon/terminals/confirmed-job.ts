@@ -27,3 +27,11 @@ export interface JobAnswer {
   readonly activity?: string;
   readonly fields?: JobFieldValues;
 }
+
+/** How far a job had come when it was stopped to be finished at another printer. */
+export interface StoppedJob {
+  readonly printer: PrinterName;
+  readonly expected: number;
+  readonly impressions: number;
+  readonly charged: Money;
+}

@@ -6,7 +6,7 @@ import { toRestView } from "../domain/jobs/job-rest.ts";
 import { lockOf } from "../domain/jobs/job.ts";
 import { money } from "../domain/money/money.ts";
 import { formatPageRanges } from "../domain/jobs/page-ranges.ts";
-import { lacksOnlyColorRight } from "../domain/refusal.ts";
+import { isRefusal, lacksOnlyColorRight } from "../domain/refusal.ts";
 import { sumBy } from "../domain/sum.ts";
 import { sanitizeText } from "./cell-text.ts";
 import { chosenOptions, listOptionChoices } from "./finishing-transitions.ts";
@@ -34,7 +34,8 @@ import {
 import { payerKey, payerKeyInOptions } from "./payer-choice.ts";
 import { payerOfCopies, payerOfRows, sharedPayerOf } from "./payer-transitions.ts";
 import { hasColor, hasSeveralPages, listFinishings, mayPrintTwoSided } from "./print-option-transitions.ts";
-import type { Header, Options, RowView, ScreenOf } from "./screen.ts";
+import { priceAtPrinter } from "./print-order.ts";
+import type { Header, Options, OrderView, RowView, ScreenOf } from "./screen.ts";
 import { readingMs, type TerminalSession } from "./states-and-timeouts.ts";
 import { waysViewOf } from "./ways-out.ts";
 
@@ -88,6 +89,7 @@ function rowFacts(row: Row): Omit<RowView, "title"> {
     ...defined({ ruledActivity: priceOf(row)?.ruled?.activity }),
     ...(nearest ? { nearest } : {}),
     ...(isSentTwice(row.job) ? { sentTwice: true } : {}),
+    ...(price && price.sheets < price.impressions ? { twoSided: true } : {}),
     ...(lock ? { lock } : {}),
   };
 }
@@ -99,6 +101,7 @@ export function listView(visit: UserSession, header: Header): ScreenOf<"list"> {
   return {
     state: "list",
     rows: shownRows(visit).map(rowView(visit)),
+    ...(pages > 1 ? { allRows: visit.rows.map(rowView(visit)) } : {}),
     jobs: visit.rows.length,
     unlisted: visit.unlisted,
     chosen: chosen.length,
@@ -120,12 +123,18 @@ export function jobView(
   const { ticket } = row;
   const price = priceOf(row);
   const missing = price ? missingCreditFor(visit, [row]) : 0;
+  const otherColor = visit.otherColor?.offer?.answer;
   return {
     row: rowView(visit)(row),
     ...payerOfRows(visit, [row], listOptionChoices(row).length > 0 ? payerKey + payerKeyInOptions : payerKey),
     options: {
       copies: ticket.copies,
       otherPrinter: session.printers.length > 1,
+      ...defined({
+        sheets: price?.sheets,
+        otherColorPrice: isRefusal(otherColor) ? undefined : otherColor?.total,
+      }),
+      ...(visit.payers?.choices.length === 2 && !row.job.owner ? { payers: visit.payers.choices } : {}),
       ...(row.job.owner ? {} : changeableOptions(row)),
       ...(ticket.resumeAt ? { pages: `${ticket.resumeAt.page}-` } : {}),
     },
@@ -151,7 +160,9 @@ function colorsOf(row: Row): Pick<Options, "color" | "offers"> {
 const changeableOptions = (row: Row): Partial<Options> => ({
   ...colorsOf(row),
   ...(mayPrintTwoSided(row) ? { sides: row.ticket.sides } : {}),
-  ...(listFinishings(row).length > 1 ? { finishing: row.ticket.finishing ?? "none" } : {}),
+  ...(listFinishings(row).length > 1
+    ? { finishing: row.ticket.finishing ?? "none", finishings: listFinishings(row) }
+    : {}),
   ...(hasSeveralPages(row)
     ? { pages: formatPageRanges(row.ticket.pageRanges), layout: layoutOf(row.ticket) }
     : {}),
@@ -186,6 +197,30 @@ export function basketView(
           },
         }
       : {}),
+  };
+}
+
+export function orderView(
+  { printers }: TerminalSession,
+  visit: UserSession,
+  rows: readonly Row[],
+  now: number,
+): OrderView {
+  const payable = affordableRows(visit, rows);
+  const missing = missingCreditFor(visit, rows);
+  const compared = rows.length > 0 ? rows : visit.rows;
+  const going = payable.length > 0 ? payable : compared.slice(0, 1);
+  return {
+    rows: rows.map(rowView(visit)),
+    count: payable.length,
+    impressions: totalImpressions(payable),
+    total: totalPriceOf(payable),
+    ...(missing > 0 ? { missing } : {}),
+    repriced: wasRecentlyRepriced(visit, now),
+    at: printers.filter((printer) =>
+      going.length > 0 ? going.some((row) => offerOf(row)?.printer === printer) : printer === visit.printer,
+    ),
+    printers: printers.map((printer) => priceAtPrinter(compared, printer)),
   };
 }
 

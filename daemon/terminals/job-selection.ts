@@ -131,6 +131,10 @@ export interface UserSession {
   readonly payers?: Payers;
   /** The user's messages at sign-in, oldest first. */
   readonly messages?: readonly Message[];
+  /** The printer that the user chose on a touch screen. */
+  readonly printer?: PrinterName;
+  /** Present once a touch has opened a job: the request for its price in the other colour, or the answer. */
+  readonly otherColor?: { readonly id?: number; readonly offer?: PricedOffer };
   /** Index of the first job on the current page of the job list. */
   readonly from: number;
   /**
@@ -203,7 +207,15 @@ export function withJobs(
         b.createdAt - a.createdAt ||
         b.number - a.number,
     )
-    .map((job): Row => ({ job, ticket: job.ticket, offers: [], chosen: false }));
+    .map(
+      (job): Row => ({
+        job,
+        ticket: job.ticket,
+        offers: [],
+        chosen: false,
+        ...defined({ at: job.rest ? undefined : visit.printer }),
+      }),
+    );
   const all = [...existingRows, ...newRows];
   const rows = all.slice(0, maxRows);
   return {

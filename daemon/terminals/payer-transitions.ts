@@ -1,7 +1,7 @@
 // State transitions and views for choosing who pays: for one job, for the selected jobs, or for copies. Pure.
 import { defined } from "../domain/defined.ts";
 import type { Purse, PurseStanding } from "../domain/limits/purse.ts";
-import { priceOf, type Row, rowOf, type UserSession } from "./job-selection.ts";
+import { chosenRows, priceOf, type Row, rowOf, type UserSession } from "./job-selection.ts";
 import { toListState, toReviewState } from "./list-keys.ts";
 import { payerKey, payersOnPage, type PayerView } from "./payer-choice.ts";
 import { refreshMoves } from "./refresh-transitions.ts";
@@ -38,8 +38,12 @@ const pagesOf = ({ payers }: UserSession): number => Math.ceil((payers?.choices.
 const choicesOf = ({ visit, page }: PayerState): readonly PurseStanding[] =>
   visit.payers?.choices.slice(page * payersOnPage, (page + 1) * payersOnPage) ?? [];
 
-const goBack = ({ visit, jobs }: PayerState): State =>
-  jobs.length > 0 ? toReviewState(visit) : toListState(visit);
+function goBack({ visit, jobs: [job, ...others] }: PayerState): State {
+  if (job === undefined) return toListState(visit);
+  // A touch opens one job whatever else is selected.
+  const isAlone = others.length === 0 && rowOf(visit, job) && !chosenRows(visit).some((row) => row.job.owner);
+  return isAlone ? { name: "job", visit, job } : toReviewState(visit);
+}
 
 /** Leaves the question, and fetches the jobs and their prices anew. */
 function finish(turn: Transition, state: PayerState): State {

@@ -145,7 +145,7 @@ function cycleOption(row: Row, key: TerminalKey): Ticket | undefined {
  * Toggles a job between black and colour. If a print rule forces the job to black, this instead switches the
  * override of that rule on or off. That works only for a user who is allowed to override the rule.
  */
-function toggleColor(row: Row): Ticket | undefined {
+export function toggleColor(row: Row): Ticket | undefined {
   const { asSent, ...ticket } = row.ticket;
   if (asSent) return ticket;
   if (ruledChangesOf(row).includes("black"))
@@ -153,12 +153,12 @@ function toggleColor(row: Row): Ticket | undefined {
   return { ...ticket, color: ticket.color === "monochrome" ? "auto" : "monochrome" };
 }
 
-const sidesCycle: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-sided-short-edge"];
+export const sidesCycle: readonly Sides[] = ["one-sided", "two-sided-long-edge", "two-sided-short-edge"];
 /**
  * The page layouts that the pages-per-side key cycles through. Sixteen pages a side can be chosen only in the
  * portal.
  */
-const layoutCycle: readonly PageLayout[] = ["1", "2", "4", "booklet"];
+export const layoutCycle: readonly PageLayout[] = ["1", "2", "4", "booklet"];
 
 /** Returns the next choice in the cycle, or the first if `current` is not in it. */
 const nextInCycle = <Choice>(all: readonly Choice[], current: Choice): Choice =>

@@ -28,6 +28,7 @@ import {
 import { restartSelection } from "./list-keys.ts";
 import { toWelcomeState } from "./message-transitions.ts";
 import type { ActivitySearch } from "./activity-search.ts";
+import { offerRest } from "./print-order.ts";
 import {
   choicesOnPage,
   countdownMsFor,
@@ -298,7 +299,7 @@ export const isDeserted = (state: State, now: number): state is StateNamed<"stop
  * Cancels the print. If the job's owner seems to have left the terminal, the person who cancels sees only how
  * this job ends, and none of the owner's other data.
  */
-function stopPrinting(turn: Transition, state: StateNamed<"stopped">): State {
+export function stopPrinting(turn: Transition, state: StateNamed<"stopped">): State {
   const { visit } = state;
   const run = turn.stop(state.run);
   if (!isDeserted(state, turn.now)) return { name: "releasing", visit, run };
@@ -422,6 +423,8 @@ export const releasingMoves: TransitionTable<
     priced: (turn, state, { id, prices, elsewhere }) => {
       if (id !== state.visit.pricing) return state;
       const visit = withPrices(state.visit, prices, elsewhere);
+      const rest = offerRest(visit, state.run);
+      if (rest) return rest;
       // If the card tap started printing automatically, also print the jobs that were still being analysed at
       // the time of the tap. Jobs that were already tried are printed again only if the user confirms.
       const tried = new Set(state.run.ended.map(({ order }) => firstPartOf(order.job)));

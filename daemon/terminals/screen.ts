@@ -17,6 +17,7 @@ import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
 import type { Message } from "../domain/reports/user-notification.ts";
 import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
 import type { AwayBox } from "../words/away.ts";
+import type { StoppedJob } from "./confirmed-job.ts";
 import type { NearestPrinter } from "./job-selection.ts";
 import type { PayerView } from "./payer-choice.ts";
 import type { Problem } from "./states-and-timeouts.ts";
@@ -35,6 +36,28 @@ export interface Header {
   readonly cards?: true;
   /** Set while the copier beside the terminal is unlocked: the pages copied so far, and their price. */
   readonly copied?: CopierSessionTotals;
+  /** Present on the screens from which a touch prints. */
+  readonly order?: OrderView;
+}
+
+/** What the print key of a touch screen is about. */
+export interface OrderView {
+  readonly rows: readonly RowView[];
+  /** The number, sides and price of those of `rows` that would print now. */
+  readonly count: number;
+  readonly impressions: number;
+  readonly total: Money;
+  readonly missing?: Money;
+  readonly repriced: boolean;
+  /** The printers that the jobs would go to. */
+  readonly at: readonly PrinterName[];
+  readonly printers: readonly PrinterChoice[];
+}
+
+export interface PrinterChoice {
+  readonly printer: PrinterName;
+  readonly price?: Money;
+  readonly refusal?: Refusal;
 }
 
 export interface RowView {
@@ -46,6 +69,7 @@ export interface RowView {
   /** Printed sides, or the document's page count if there is no quote. */
   readonly impressions?: number;
   readonly color: boolean;
+  readonly twoSided?: true;
   readonly copies: number;
   readonly printer?: PrinterName;
   readonly price?: Money;
@@ -168,6 +192,8 @@ export type Screen =
       readonly state: "list";
       readonly rows: readonly RowView[];
       readonly jobs: number;
+      /** The rows of all pages, if there are several. A touch screen makes pages of its own size. */
+      readonly allRows?: readonly RowView[];
       readonly unlisted: number;
       readonly chosen: number;
       /** Number of documents that "select all" would add. */
@@ -245,6 +271,8 @@ export type Screen =
     } & Header)
   | ({
       readonly state: "basket";
+      /** Present if the rows are what a stopped print has left. */
+      readonly stop?: StoppedJob;
       readonly payer?: PayerView;
       readonly rows: readonly RowView[];
       readonly total: Money;
@@ -286,7 +314,13 @@ export type Screen =
   | ({ readonly state: "deleting"; readonly titles: readonly string[]; readonly busy: boolean } & Header)
   | ({ readonly state: "notice"; readonly problem: Problem; readonly jobs: number } & Header)
   | ({ readonly state: "releasing" } & ProgressView & Header)
-  | ({ readonly state: "stopped"; readonly mayStop: boolean } & ProgressView & Header)
+  | ({
+      readonly state: "stopped";
+      readonly mayStop: boolean;
+      /** The printers at which a touch can finish the print. */
+      readonly others?: readonly PrinterName[];
+    } & ProgressView &
+      Header)
   | ({
       readonly state: "price-changed";
       readonly title: string;
@@ -342,6 +376,12 @@ export interface Options {
   readonly sides?: Sides;
   readonly otherPrinter: boolean;
   readonly finishing?: Finishing;
+  readonly finishings?: readonly Finishing[];
+  /** The price in black of a job that is in colour, and the reverse. */
+  readonly otherColorPrice?: Money;
+  readonly sheets?: number;
+  /** Present if exactly two purses can pay, which then fit side by side. */
+  readonly payers?: readonly PurseStanding[];
   /** The page range as users write it; empty means all pages. */
   readonly pages?: string;
   readonly layout?: PageLayout;

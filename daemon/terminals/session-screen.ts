@@ -1,6 +1,7 @@
 // Turns the state of a session into a screen. PURE.
 
 import { sumBy } from "../domain/sum.ts";
+import { isOrdering, listPrintersForRest, rowsToPrint } from "./print-order.ts";
 import { resumeQuestionOf } from "./rest-transitions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { defined } from "../domain/defined.ts";
@@ -10,7 +11,7 @@ import { money } from "../domain/money/money.ts";
 import { parseEffect } from "../domain/limits/rule-effect.ts";
 import { isSaleCovered } from "./card-sale-transitions.ts";
 import { choicesPage } from "./finishing-transitions.ts";
-import { basketView, jobView, listView, titleFor } from "./job-list-views.ts";
+import { basketView, jobView, listView, orderView, titleFor } from "./job-list-views.ts";
 import {
   chosenRows,
   type Person,
@@ -113,7 +114,8 @@ function backgroundPrintsOf({ background }: TerminalSession): {
 function buildSignedInScreen(session: TerminalSession, state: SignedInState, now: number): Screen {
   const { visit } = state;
   const row = "job" in state ? rowOf(visit, state.job) : undefined;
-  const header = headerOf(visit, row ? [row] : chosenRows(visit));
+  const order = isOrdering(state) ? orderView(session, visit, rowsToPrint(state), now) : undefined;
+  const header = { ...headerOf(visit, row ? [row] : chosenRows(visit)), ...defined({ order }) };
   switch (state.name) {
     case "opening":
       return { state: "opening", ...header };
@@ -132,7 +134,12 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
     case "list":
       return { ...listView(visit, header), ...(state.unchosen ? { unchosen: true } : {}) };
     case "basket":
-      return { state: "basket", ...basketView(session, visit, now), ...header };
+      return {
+        state: "basket",
+        ...basketView(session, visit, now),
+        ...defined({ stop: state.stop }),
+        ...header,
+      };
     case "change":
       return {
         state: "change",
@@ -155,6 +162,7 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
       return {
         state: "stopped",
         mayStop: mayStop(state.run),
+        others: listPrintersForRest(state),
         ...progressView(state.run),
         person: header.person,
       };

@@ -21,6 +21,7 @@
 //   result         # list
 //
 // In notice, result, price-changed, and a basket that the card alone opened, digits act as in list.
+// A touch screen also names its choices directly: see touch-transitions.ts.
 import { unreachable } from "../domain/bug.ts";
 import { defined } from "../domain/defined.ts";
 import type { PrinterName, TerminalName } from "../domain/ids.ts";
@@ -57,6 +58,7 @@ import {
   type TerminalSession,
   unlockMs,
 } from "./states-and-timeouts.ts";
+import { applyTouch, isBackKey, priceOtherColor } from "./touch-transitions.ts";
 import { Transition, type TransitionTable } from "./transition.ts";
 import { unlockingMoves } from "./unlock-transitions.ts";
 import { repriceTogether } from "./ways-out.ts";
@@ -111,10 +113,8 @@ export function stepSession(
   if (input.name === "stay") return finishStep(turn, keepAlive(session.state, now));
   if (isCoinInput(input)) return finishStep(turn, applyCoinInput(turn, session.state, input));
   if (applyToBackgroundRuns(turn, input)) return finishStep(turn, session.state);
-  return finishStep(
-    turn,
-    repriceTogether(turn, replayTypedAhead(turn, applyInput(turn, session.state, input))),
-  );
+  const next = repriceTogether(turn, replayTypedAhead(turn, applyInput(turn, session.state, input)));
+  return finishStep(turn, priceOtherColor(turn, next, input));
 }
 
 /**
@@ -161,6 +161,11 @@ function replayTypedAhead(turn: Transition, state: State): State {
 }
 
 function applyInput(turn: Transition, state: State, input: Input): State {
+  if (input.name === "touch") {
+    if (isBackKey(state, input.touch)) return applyInput(turn, state, { name: "key", key: "back" });
+    const touched = isSignedIn(state) ? applyTouch(turn, state, input.touch) : state;
+    return isDeserted(state, turn.now) ? touched : keepAlive(touched, turn.now);
+  }
   if (input.name === "key" && isLookingUp(state)) {
     turn.ahead = [...turn.ahead, input.key].slice(0, maxDigits);
     return state;

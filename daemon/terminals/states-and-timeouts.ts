@@ -1,4 +1,5 @@
 // The states, inputs and effects of a terminal's state machine, and its time limits. Pure.
+import type { Touch } from "./touch.ts";
 import type { CopierSessionTotals } from "../domain/printers/copier.ts";
 import type { Ticket } from "../domain/jobs/document.ts";
 import type { FaultCode } from "../domain/fault-code.ts";
@@ -21,7 +22,7 @@ import type {
   PriceQuery,
   UserSession,
 } from "./job-selection.ts";
-import type { ConfirmedJob } from "./confirmed-job.ts";
+import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
 import type { PayerQuestion, Payers } from "./payer-choice.ts";
 
 /**
@@ -48,6 +49,8 @@ export interface PrintRun {
   readonly ended: readonly RunJobOutcome[];
   /** Set if a card tap started this print run, without any key press. */
   readonly byCard?: true;
+  /** The printer at which the user wants to finish this run, which has stopped. */
+  readonly finishAt?: PrinterName;
 }
 
 export interface CurrentRelease {
@@ -152,7 +155,7 @@ export type SignedInState =
       readonly since: number;
       readonly problem?: Problem;
     }
-  | { readonly name: "basket"; readonly visit: UserSession }
+  | { readonly name: "basket"; readonly visit: UserSession; readonly stop?: StoppedJob }
   | (PayerQuestion & { readonly visit: UserSession })
   /**
    * Coins are being paid back to the user. Afterwards `code`, a voucher for what could not be paid in coins,
@@ -245,6 +248,7 @@ export type Input =
   /** A phone or card without a stable number was held to a reader. */
   | { readonly name: "unusable-card"; readonly problem: Problem }
   | { readonly name: "key"; readonly key: TerminalKey }
+  | { readonly name: "touch"; readonly touch: Touch }
   /** A login and its password or PIN, typed on a screen with a keyboard. */
   | { readonly name: "login"; readonly login: string; readonly secret: string }
   /** The secret of a locked job or the password that follows a card, typed on a screen with a keyboard. */

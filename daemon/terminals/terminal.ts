@@ -1,6 +1,7 @@
 // The thin imperative shell around a terminal's state machine: feeds it cards and keys, runs its effects and
 // its timer, and publishes its screen. It makes no decisions itself.
 
+import type { Touch } from "./touch.ts";
 import { defined } from "../domain/defined.ts";
 import type { QueueName } from "../domain/ids.ts";
 import type { CutOff } from "../domain/boxes/offline-status.ts";
@@ -26,6 +27,8 @@ export interface TerminalHandle {
    * screen was drawn. If another card was tapped since then, the key press is dropped.
    */
   key(key: TerminalKey, cards?: number): Promise<void>;
+  /** Reports a touch, which is dropped in the same case as a key press. */
+  touch(touch: Touch, cards?: number): Promise<void>;
   /**
    * Signs in with a login typed on a screen with a keyboard; resolves like {@link card}. Ignored while a user
    * is signed in.
@@ -148,6 +151,13 @@ class TerminalShell implements TerminalHandle {
     const { sellsCards: price } = this.#offers();
     const buys = key === "enter" && this.#session.state.name === "idle" && price !== undefined;
     this.#dispatch(buys ? { name: "buy-card", price } : { name: "key", key });
+    await this.#effects.settled();
+  }
+
+  async touch(touch: Touch, cards = this.#cards): Promise<void> {
+    if (this.#inbox.some(({ name }) => name === "card")) await this.#effects.settled();
+    if (cards !== this.#cards) return;
+    this.#dispatch({ name: "touch", touch });
     await this.#effects.settled();
   }
 

@@ -13,6 +13,8 @@ export interface WayView {
   readonly key?: TerminalKey;
   readonly price: Money;
   readonly offer?: Offer;
+  /** The sides that would print. Present if a touch screen may print this way without a further screen. */
+  readonly impressions?: number;
 }
 
 /** Each way has the key of the option that it changes. While the way is shown, that key takes it at once. */
@@ -32,11 +34,26 @@ const listWays = (row: Row): readonly WayOut[] =>
 export const findWayOfKey = (row: Row, key: TerminalKey): WayOut | undefined =>
   listWays(row).find(({ way }) => keysOfWays[way] === key);
 
+/** Returns a job as a way out changes it. Undefined if the user would have to be told more than its price. */
+export function afterWayOut(row: Row, name: string): Row | undefined {
+  const way = listWays(row).find((each) => each.way === name);
+  const offer = offerOf(row);
+  if (!way || !offer || !("ticket" in way)) return undefined;
+  const { quote, ticket } = way;
+  if (offer.stopped || offer.leavesOut?.length || quote.resized || quote.ruled?.becomes.length)
+    return undefined;
+  return { ...row, ticket, offers: [{ ...offer, answer: quote }] };
+}
+
 export function waysViewOf(row: Row): { readonly ways?: readonly WayView[] } {
   const ways = listWays(row).map(({ quote, steps: _steps, ...change }) => ({
     change,
     price: quote.total,
-    ...defined({ key: keysOfWays[change.way], offer: quote.offered }),
+    ...defined({
+      key: keysOfWays[change.way],
+      offer: quote.offered,
+      impressions: afterWayOut(row, change.way) && quote.impressions,
+    }),
   }));
   return ways.length > 0 ? { ways } : {};
 }

@@ -36,7 +36,10 @@ export function refusalSentence(
     ["detail", `detail.${values["detail"]}`],
   ] as const)
     if (isKey(label)) values[name] = fill(language, label, values);
-  return fill(language, message?.key ?? "fault.bug", values);
+  const sentence = fill(language, message?.key ?? "fault.bug", values);
+  return refusal.refused === "quota-reached" && facts["renews"] !== undefined
+    ? `${sentence} ${fill(language, "way.renews", values)}`
+    : sentence;
 }
 
 type Facts = NonNullable<Refusal["with"]>;

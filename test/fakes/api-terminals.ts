@@ -28,6 +28,7 @@ export function createFakeTerminals(typed: string[], accounting: Pick<Accounting
     press: async (terminal, keys) => (known(terminal) ? type(keys) : gone(terminal)),
     signIn: async (terminal, login) => (known(terminal) ? type(`login ${login}`) : gone(terminal)),
     read: async (terminal) => (known(terminal) ? type("a message was read") : gone(terminal)),
+    touch: async (terminal) => (known(terminal) ? type("a touch") : gone(terminal)),
     searchActivity: async (terminal) => (known(terminal) ? type("an activity") : gone(terminal)),
     unlock: async (terminal) => (known(terminal) ? type("a secret") : gone(terminal)),
     simulated: () => true,

@@ -1,10 +1,12 @@
-// Sends every touch to the box as a press of a keypad key, in order. The box decides what each key means.
+// Sends touches and keypad keys to the box, in order. The box decides what each means.
 import { createContext, useContext, useEffect, useState } from "react";
 import { callApi } from "../shared/api.ts";
 import { maxLengthOf } from "../shared/limits.ts";
 import { omitUndefined } from "../shared/omit-undefined.ts";
+import type { KioskTouch } from "./screens.ts";
 
-export type Press = (keys: string) => void;
+/** Sends keypad keys, or a touch that names its choice. */
+export type Press = (input: string | KioskTouch) => void;
 
 const PressContext = createContext<Press>(() => undefined);
 export const PressProvider = PressContext.Provider;
@@ -25,25 +27,30 @@ const maxKeys = maxLengthOf("POST /api/v1/kiosk/keys", "keys");
  * screen.
  */
 export function createPress(cards: () => number | undefined): Press {
-  let queued = "";
+  let queued: (string | KioskTouch)[] = [];
   let cardsAtPress: number | undefined;
   let sending = false;
   const send = async (): Promise<void> => {
     sending = true;
-    while (queued !== "") {
-      const keys = queued.slice(0, maxKeys);
-      queued = queued.slice(maxKeys);
+    for (let input = queued.shift(); input !== undefined; input = queued.shift()) {
+      const seen = omitUndefined({ cards: cardsAtPress });
+      const sent =
+        typeof input === "string"
+          ? callApi("POST /api/v1/kiosk/keys", { body: { keys: input, ...seen } })
+          : callApi("POST /api/v1/kiosk/touch", { body: { touch: input, ...seen } });
       // Drop the queued key presses on failure, so that they cannot act later on another screen. The page
       // shows that the connection is lost.
-      await callApi("POST /api/v1/kiosk/keys", {
-        body: { keys, ...omitUndefined({ cards: cardsAtPress }) },
-      }).catch(() => void (queued = ""));
+      await sent.catch(() => void (queued = []));
     }
     sending = false;
   };
-  return (keys) => {
-    queued = cards() === cardsAtPress ? queued + keys : keys;
+  return (input) => {
+    if (cards() !== cardsAtPress) queued = [];
     cardsAtPress = cards();
+    const last = queued.at(-1);
+    const joinsLast =
+      typeof last === "string" && typeof input === "string" && (last + input).length <= maxKeys;
+    queued = joinsLast ? [...queued.slice(0, -1), last + input] : [...queued, input];
     if (!sending) void send();
   };
 }

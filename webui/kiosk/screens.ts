@@ -1,7 +1,7 @@
 // Types of the terminal's screens and their parts.
-import type { KioskScreen, KioskView } from "../../daemon/features/terminals/routes/kiosk.ts";
+import type { KioskScreen, KioskTouch, KioskView } from "../../daemon/features/terminals/routes/kiosk.ts";
 
-export type { KioskScreen, KioskView };
+export type { KioskScreen, KioskTouch, KioskView };
 export type ScreenOf<S extends KioskScreen["state"]> = Extract<KioskScreen, { readonly state: S }>;
 export type ListRow = ScreenOf<"list">["rows"][number];
 export type EndedJob = ScreenOf<"result">["ended"][number];

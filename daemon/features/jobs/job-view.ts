@@ -56,7 +56,7 @@ export function buildJobView(
     held,
     ...(isToBeDeleted(context, job) ? { deleting: true as const } : {}),
     ...countImpressions(job),
-    ...defined({ rest: toRestView(job) }),
+    ...defined({ rest: toRestView(job), approver: held ? findAwaitedApprover(context, job) : undefined }),
     ...(away ? { away } : {}),
     ...(quote && !isRefusal(quote)
       ? {
@@ -72,6 +72,14 @@ export function buildJobView(
       : {}),
     ...describeStoppedPrinter(context, job, language),
   };
+}
+
+/** Names who was asked to approve a held job and has not answered. */
+function findAwaitedApprover({ accounting }: Core, { id, approvals }: Job): string | undefined {
+  const printer = approvals?.find(({ state }) => state === "asked")?.printer;
+  if (printer === undefined) return undefined;
+  const refusal = accounting.query({ name: "approval-need", job: id, printer })?.refusal;
+  return refusal?.refused === "rule-approval-awaited" ? String(refusal.with?.["manager"]) : undefined;
 }
 
 /** If the job's printer is stopped, returns the stopped state and a sentence with the printer's reasons. */

@@ -1,6 +1,7 @@
 // Connects card readers, keypads and payment devices to the box's terminals. Card reads and key presses go to
 // the terminal's session. Each device's condition goes to the status page. Commands for simulated devices go
 // through those devices' drivers.
+import type { Touch } from "../../terminals/touch.ts";
 import { type Config, readEnvironment } from "../../../config/index.ts";
 import {
   type DeviceKind,
@@ -221,6 +222,13 @@ export class BoxDevices implements Terminals {
     const handle = this.#parts.running.handle(terminal);
     if (!handle) return notFound("terminal", terminal);
     await handle.secret(secret);
+    return undefined;
+  }
+
+  async touch(terminal: TerminalName, touch: Touch, cards?: number): Promise<Refusal | undefined> {
+    const handle = this.#parts.running.handle(terminal);
+    if (!handle) return notFound("terminal", terminal);
+    await handle.touch(touch, cards);
     return undefined;
   }
 

@@ -98,6 +98,9 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "POST /api/v1/kiosk/keys": async (context, { terminal, body }) =>
     (await context.terminals.press(terminal, body.keys, body.cards)) ?? { done: true },
 
+  "POST /api/v1/kiosk/touch": async (context, { terminal, body }) =>
+    (await context.terminals.touch(terminal, body.touch, body.cards)) ?? { done: true },
+
   "POST /api/v1/kiosk/sign-in": async (context, { terminal, body }) =>
     (await context.terminals.signIn(terminal, body.login, body.secret)) ?? { done: true },
 

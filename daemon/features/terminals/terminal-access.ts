@@ -1,4 +1,5 @@
 // The running terminals of this box and their devices, as the API uses them.
+import type { Touch } from "../../terminals/touch.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { CardForm } from "../../domain/printers/reader-profile.ts";
 import type { Refusal } from "../../domain/refusal.ts";
@@ -70,6 +71,8 @@ export interface Terminals {
    * presented since, the key presses are ignored.
    */
   press(terminal: TerminalName, keys: string, cards?: number): Promise<Refusal | undefined>;
+  /** Reports a touch on the terminal's screen. `cards` is as for `press`. */
+  touch(terminal: TerminalName, touch: Touch, cards?: number): Promise<Refusal | undefined>;
   /** Lists a terminal's devices, with the time of each one's last input. */
   devices(terminal: TerminalName): readonly TerminalDevice[];
   /** Checks whether the terminal has a simulated device of this kind (by default, a reader). */

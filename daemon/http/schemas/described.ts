@@ -222,10 +222,26 @@ const listedJob = z.object({
   ruledActivity: z.string().exactOptional(),
   nearest: z.object({ printer: z.string(), price: moneyOut, here: z.boolean() }).exactOptional(),
   checking: z.boolean(),
+  twoSided: optionalFlag,
   sentTwice: optionalFlag,
   colorEstimated: optionalFlag,
   lock: z.enum(["document", "pin"]).exactOptional(),
 });
+
+const order = z
+  .object({
+    rows: z.array(listedJob),
+    count: z.int(),
+    impressions: z.int(),
+    total: moneyOut,
+    missing: optionalMoney,
+    repriced: z.boolean(),
+    at: z.array(z.string()),
+    printers: z.array(
+      z.object({ printer: z.string(), price: optionalMoney, refusal: refusal.exactOptional() }),
+    ),
+  })
+  .exactOptional();
 
 const choiceEntry = z.object({ option: optionName, value: z.string(), chosen: optionalFlag });
 
@@ -332,6 +348,8 @@ const plainScreens = [
     ...person,
     rows: z.array(listedJob),
     jobs: z.int(),
+    allRows: z.array(listedJob).exactOptional(),
+    order,
     unlisted: z.int(),
     payer,
     chosen: z.int(),
@@ -345,6 +363,7 @@ const plainScreens = [
     ...stateField("job"),
     ...person,
     row: listedJob,
+    order,
     payer,
     options,
     more: optionalFlag,
@@ -394,6 +413,7 @@ const plainScreens = [
     total: moneyOut,
     impressions: z.int(),
     missing: optionalMoney,
+    order,
     covered: covered.exactOptional(),
     otherPrinter: z.boolean(),
     repriced: z.boolean(),

@@ -448,6 +448,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/kiosk/unlock": "k",
   "POST /api/v1/kiosk/activity": "k",
   "POST /api/v1/kiosk/read": "k",
+  "POST /api/v1/kiosk/touch": "k",
   "POST /api/v1/kiosk/coins": "k",
   "POST /api/v1/kiosk/coins/return": "k",
   "GET /api/v1/kiosk/simulation": "k",

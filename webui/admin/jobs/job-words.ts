@@ -38,6 +38,7 @@ export function explainJobState(
   job: JobView,
 ): string | undefined {
   if (job.login !== undefined && job.sentence !== undefined) return job.sentence;
+  if (job.approver) return say("print-approval.awaited-from", { approver: job.approver });
   if (job.away) return say("job.away.why", { box: job.away.box });
   if (job.review !== undefined) return reviewSentence(language, job.review);
   return stopReasonsSentence(language, job.reason) || undefined;

@@ -11,6 +11,7 @@ export function jobLabel(language: Language, job: JobView, zone?: string): strin
     const problem = `problem.${job.problem}`;
     if (isKey(problem)) return fill(language, problem, {});
     if (job.login === undefined) return say(language, "job.unclaimed");
+    if (job.approver) return say(language, "print-approval.awaited-from", { approver: job.approver });
     if (job.away) return `${job.away.box}: ${unreachableBoxText(language, job.away, zone)}`;
     return say(
       language,

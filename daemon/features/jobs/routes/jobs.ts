@@ -100,6 +100,10 @@ export const jobView = z
      * job, and when that box last answered.
      */
     away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
+    approver: z
+      .string()
+      .exactOptional()
+      .meta(note("Whose approval the job awaits", "Qui doit encore donner son accord")),
     /** Refusal code that says why the job cannot be printed as it is. */
     problem: z.string().exactOptional(),
     sentence: z.string().exactOptional(),

@@ -28,6 +28,20 @@ const printers = z.array(
 /** Number of cards presented at the terminal so far. */
 const cards = z.int().min(0);
 
+const choice = z.string().min(1).max(256);
+
+/** See `Touch` in daemon/terminals/touch.ts. */
+const touch = z.union([
+  z.strictObject({ on: z.enum(["leave", "stop"]) }),
+  z.strictObject({ on: z.enum(["document", "options"]), job: choice }),
+  z.strictObject({ on: z.literal("printer"), printer: choice }),
+  z.strictObject({ on: z.literal("print"), total: z.int().min(0), remedy: choice.exactOptional() }),
+  z.strictObject({ on: z.literal("payer"), purse: choice }),
+  z.strictObject({ on: z.literal("copies"), by: z.literal([1, -1]) }),
+  z.strictObject({ on: z.enum(["color", "sides", "finishing", "layout"]), value: choice }),
+]);
+export type KioskTouch = z.output<typeof touch>;
+
 export const kioskView = z
   .object({
     terminal: z.string(),
@@ -127,6 +141,17 @@ export const kioskRoutes = defineRoutes("screen", {
        */
       cards: cards.exactOptional(),
     }),
+    answer: done,
+  },
+  "POST /api/v1/kiosk/touch": {
+    summary: {
+      en: "Touch a document, a printer, an option or a key. The result appears on the screen",
+      fr: "Toucher un document, une imprimante, une option ou une touche. Le résultat s'affiche à l'écran",
+    },
+    who: "kiosk",
+    permission: "none",
+    ...usualSafeguards,
+    body: z.strictObject({ touch, cards: cards.exactOptional() }),
     answer: done,
   },
   "POST /api/v1/kiosk/sign-in": {

@@ -27,6 +27,7 @@ export const printApprovals = {
   "mail.approval.approved": "Votre impression est acceptée",
   "mail.approval.declined": "Votre impression est refusée",
   "mail.approval.why": "Vous recevez ce message parce qu'une règle d'impression demande un accord.",
+  "print-approval.awaited-from": "Attend l'accord de {approver}",
   "print-approval.ask": "Demander l'accord",
   "print-approval.ask.key": "Touche # pour demander l'accord.",
   "print-approval.title": "Demandes d'accord",

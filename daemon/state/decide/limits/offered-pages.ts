@@ -38,7 +38,7 @@ function checkWithinOffer(view: KeyReader, { refusing, offer, sides }: OfferPlan
   if (!refusing) return undefined;
   const left = offer.cutOff ? refusing.atHand : refusing.unused;
   const missing = (sides.needed?.[refusing.measure] ?? 0) - left;
-  return refuseQuota(view, refusing.limit, { missing, left }, offer.cutOff);
+  return refuseQuota(view, refusing.limit, { missing, left, renews: refusing.account.next }, offer.cutOff);
 }
 
 /**

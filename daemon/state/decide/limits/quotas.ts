@@ -141,6 +141,7 @@ export function holdQuotas(
         each,
         {
           account: before.id,
+          renews: before.next,
           missing: amount - availableCredit(before),
           left,
         },
@@ -153,16 +154,21 @@ export function holdQuotas(
   return holds;
 }
 
-/** Refuses a job by naming the quota that has too little left. */
+/** Refuses a job by naming the quota that has too little left, and the day on which it renews if that helps. */
 export function refuseQuota(
   view: KeyReader,
-  { owner, unit, quota }: CountedLimit,
-  shortfall: { readonly account?: AccountId; readonly missing: number; readonly left: number },
+  { owner, unit, quota, limit }: CountedLimit,
+  shortfall: {
+    readonly account?: AccountId;
+    readonly missing: number;
+    readonly left: number;
+    readonly renews: string;
+  },
   isCutOff = false,
 ): Refusal {
   const unitRecord = owner.kind === "user" ? undefined : view.get(keys.unit(owner.kind, owner.name));
   const manager = unitRecord?.manager && view.get(keys.user(unitRecord.manager))?.name;
-  const { left: rest, ...facts } = shortfall;
+  const { left: rest, renews, ...facts } = shortfall;
   return refuse("quota-reached", {
     owner: owner.kind,
     unit,
@@ -172,5 +178,6 @@ export function refuseQuota(
     ...(owner.kind === "user" ? {} : { name: unitRecord?.title ?? owner.name }),
     ...(manager ? { manager } : {}),
     ...(isCutOff ? { cutOff: 1 } : {}),
+    ...(limit > 0 && !isCutOff ? { renews } : {}),
   });
 }

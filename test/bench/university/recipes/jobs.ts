@@ -215,6 +215,7 @@ export const jobRecipes: Recipes = {
   "POST /terminals/{terminal}/keys": atList({ keys: "0#" }),
   "POST /kiosk/keys": atList({ keys: "0#" }),
   "POST /kiosk/activity": atList(),
+  "POST /kiosk/touch": atList({ touch: { on: "leave" } }),
   "POST /kiosk/read": atList(),
   "POST /kiosk/unlock": atList({ secret: "1234" }),
   "POST /terminals/{terminal}/screens": () => ({ params: { terminal: terminalOf(1) } }),

@@ -70,7 +70,14 @@ test("with 100 free pages a month, a pupil without credit prints 100 pages, and 
   print(world, 60, 2);
   assert.deepEqual(
     tryRelease(world, sendJob(world, 1)),
-    refuse("quota-reached", { owner: "user", unit: "pages", span: "month", missing: 1, pages: 0 }),
+    refuse("quota-reached", {
+      owner: "user",
+      unit: "pages",
+      span: "month",
+      missing: 1,
+      pages: 0,
+      renews: "2026-02-01",
+    }),
   );
   assert.deepEqual(
     world.rows.filter(({ kind }) => kind === "charge"),

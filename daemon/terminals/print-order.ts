@@ -1,0 +1,82 @@
+// What the print key of a touch screen would print, and what that costs at each printer. Pure.
+import { defined } from "../domain/defined.ts";
+import type { PrinterName } from "../domain/ids.ts";
+import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
+import { restIdOf } from "../domain/jobs/job-parts.ts";
+import { isRefusal } from "../domain/refusal.ts";
+import {
+  findAlternativePrinter,
+  offerOf,
+  priceOf,
+  refusalOf,
+  type Row,
+  rowOf,
+  selectRows,
+  stopReasonsOf,
+  totalPriceOf,
+  type UserSession,
+} from "./job-selection.ts";
+import type { PrinterChoice } from "./screen.ts";
+import type { PrintRun, SignedInState, StateNamed } from "./states-and-timeouts.ts";
+
+type OrderingState = StateNamed<"list" | "basket" | "job" | "choices">;
+
+export const isOrdering = (state: SignedInState): state is OrderingState =>
+  ["list", "basket", "job", "choices"].includes(state.name);
+
+/** Returns the job that is open, or else the selected jobs. A user's only job needs no selecting. */
+export function rowsToPrint(state: OrderingState): readonly Row[] {
+  const { rows } = state.visit;
+  if ("job" in state) return rows.filter(({ job }) => job.id === state.job);
+  return rows.filter(({ chosen, job }) => chosen || (rows.length === 1 && !isSentTwice(job)));
+}
+
+/** Moves every job to the printer that the user chose, also those that arrive later. */
+export function atPrinter(visit: UserSession, printer: PrinterName): UserSession {
+  const rows = visit.rows.map(({ instead: _, ...row }): Row => {
+    const isSaving = priceOf(row) && !stopReasonsOf(row) && findAlternativePrinter(row)?.printer === printer;
+    return { ...row, at: printer, ...defined({ instead: isSaving ? offerOf(row)?.printer : undefined }) };
+  });
+  return { ...visit, rows, printer };
+}
+
+/** Prices jobs at one printer. There is no price if it refuses a job that prints where it is now, or all of them. */
+export function priceAtPrinter(rows: readonly Row[], printer: PrinterName): PrinterChoice {
+  const printable = rows.some(priceOf) ? rows.filter(priceOf) : rows;
+  const moved = printable.map((row) => ({ ...row, at: printer }));
+  const price = moved.length > 0 && moved.every(priceOf) ? totalPriceOf(moved) : undefined;
+  return { printer, ...defined({ price, refusal: moved.map(refusalOf).find((refusal) => refusal) }) };
+}
+
+/** Lists the terminal's other printers that accepted the job which has now stopped. */
+export function listPrintersForRest({
+  visit,
+  run: { current },
+}: StateNamed<"stopped">): readonly PrinterName[] {
+  if (!current?.progress?.resumable) return [];
+  return (rowOf(visit, current.order.job)?.offers ?? [])
+    .filter(({ printer, answer }) => printer !== current.order.printer && !isRefusal(answer))
+    .map(({ printer }) => printer);
+}
+
+/** Selects what a stopped run has left, at the printer chosen for it. Undefined until its rest is listed. */
+export function offerRest(
+  visit: UserSession,
+  { finishAt, ended }: PrintRun,
+): StateNamed<"basket"> | undefined {
+  const last = ended.at(-1);
+  if (finishAt === undefined || !last || !("settled" in last)) return undefined;
+  const { order, settled } = last;
+  const rest = settled.rest ? restIdOf(order.job) : order.job;
+  if (!rowOf(visit, rest)) return undefined;
+  const left = new Set([rest, ...ended.flatMap((each) => ("kept" in each ? each.order.job : []))]);
+  const { impressions, charged } = settled;
+  return {
+    name: "basket",
+    visit: atPrinter(
+      selectRows(visit, ({ job }) => left.has(job.id)),
+      finishAt,
+    ),
+    stop: { printer: order.printer, expected: order.impressions, impressions, charged },
+  };
+}

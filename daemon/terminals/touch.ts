@@ -1,0 +1,13 @@
+// What a touch screen can ask of a session. A keypad steps through choices; a touch names the one that is meant.
+
+export type Touch =
+  | { readonly on: "leave" | "stop" }
+  /** "document" selects or deselects a job, and "options" opens its screen. */
+  | { readonly on: "document" | "options"; readonly job: string }
+  /** During a jam this stops the print, and offers its rest at that printer. */
+  | { readonly on: "printer"; readonly printer: string }
+  /** Prints only if `total` is still the price. `remedy` names the way out to take first. */
+  | { readonly on: "print"; readonly total: number; readonly remedy?: string }
+  | { readonly on: "payer"; readonly purse: string }
+  | { readonly on: "copies"; readonly by: 1 | -1 }
+  | { readonly on: "color" | "sides" | "finishing" | "layout"; readonly value: string };

@@ -1,0 +1,36 @@
+// The bar of keys at the foot of the screen. Its three places never move: leave, the printer, print.
+import { IconLogout } from "@tabler/icons-react";
+import type { ReactNode } from "react";
+import { useWords } from "../shared/words.tsx";
+import { KeyBadge, TouchButton } from "./controls.tsx";
+import frame from "./frame.module.css";
+import { usePress } from "./keys.ts";
+
+interface KeyBarProps {
+  /** The second line of the key that leaves, such as the money that it returns. */
+  readonly note?: string | undefined;
+  /** The keypad key that leaves too. */
+  readonly badge?: string | undefined;
+  /** What leaving does where nobody is signed in. */
+  readonly leave?: () => void;
+  /** Takes the place of the other two keys on a screen from which nothing prints. */
+  readonly aside?: ReactNode;
+  readonly children?: ReactNode;
+}
+
+export function KeyBar({ note, badge, leave, aside, children }: KeyBarProps) {
+  const { say } = useWords();
+  const press = usePress();
+  return (
+    <footer className={frame.bar}>
+      <TouchButton className={frame.key} data-key="leave" onClick={leave ?? (() => press({ on: "leave" }))}>
+        <IconLogout aria-hidden />
+        <span className={frame.lines}>
+          <b>{say("kiosk.leave")}</b> {note !== undefined && <span>{note}</span>}
+        </span>
+        {badge !== undefined && <KeyBadge of={badge} />}
+      </TouchButton>
+      {children ?? <div className={frame.aside}>{aside}</div>}
+    </footer>
+  );
+}
