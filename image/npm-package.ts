@@ -14,6 +14,7 @@ for await (const source of glob("{daemon,cluster,devices,config}/**/*.ts", { cwd
   await writeStripped(source);
 for (const file of ["package.json", "cluster/etcd.proto", "daemon/books/verify-archive.py"])
   await copyFile(join(root, file), join(built, file));
+await cp(join(root, "daemon/words/languages"), join(built, "daemon/words/languages"), { recursive: true });
 await bundleProgram(built, "daemon/main.js", join(built, "daemon/joined"));
 await writeFile(join(built, "daemon/main.js"), '#!/usr/bin/env node\nimport "./joined/main.js";\n');
 await cp(join(root, "webui/dist"), join(built, "webui/dist"), { recursive: true });

@@ -10,7 +10,7 @@ const stampFile = join(import.meta.dirname, "dist", ".stamp");
 /** Globs of the files that the pages are built from. */
 const sources = [
   "webui/**/*.{ts,tsx,css,html,svg,webmanifest,json,md,webp}",
-  "daemon/words/**/*.ts",
+  "daemon/words/**/*.{ts,json}",
   "daemon/features/**/*.{en,fr}.ts",
   "daemon/domain/**/*.ts",
   "daemon/features/*/routes.ts",

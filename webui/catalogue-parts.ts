@@ -4,27 +4,46 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Plugin } from "vite";
 import { en } from "../daemon/words/en.ts";
-import { fr } from "../daemon/words/fr.ts";
+import { catalogueOf } from "../daemon/words/catalogues.ts";
+import { languageFileTags } from "../daemon/words/language-files.ts";
+import { allLanguages, type Language, languages } from "../daemon/words/languages.ts";
 
-const catalogues = { fr, en } as const;
 const allKeys = Object.keys(en);
 
 /**
- * Creates the Vite plugin that splits the translations. `daemon/words/fr.ts?first=portal` imports those for
- * the portal's first screen, and `?rest=portal` the others.
+ * Creates the Vite plugin that splits the translations of one app. The module `words:first/fr` has the French
+ * texts for its first screen, and `words:rest/fr` the others.
  */
-export function catalogueParts(): Plugin {
+export function catalogueParts(app: string): Plugin {
+  let keys: ReturnType<typeof splitCatalogueKeys> | undefined;
   return {
     name: "quoin-catalogue-parts",
+    resolveId: { filter: { id: /^words:/ }, handler: (id) => id },
     load(id) {
-      const [, language, part, app = ""] = /daemon\/words\/(fr|en)\.ts\?(first|rest)=(\w+)$/.exec(id) ?? [];
+      if (id.endsWith("/words/language-files.ts"))
+        return `export const languageFileTags = ${JSON.stringify(languageFileTags)};`;
+      if (id.endsWith("/shared/catalogue-loaders.ts"))
+        return `export const catalogueLoaders = { ${(app === "admin" ? languages : allLanguages).map(writeLoaders).join()} };`;
+      const [, part, language] = /^words:(first|rest)\/(\w+)$/.exec(id) ?? [];
       if (language === undefined) return null;
-      const { first, rest } = splitCatalogueKeys(app);
-      const words = catalogues[language as keyof typeof catalogues] as Readonly<Record<string, unknown>>;
-      const entries = (part === "first" ? first : rest).map((key) => [key, words[key]]);
-      return `export const words = ${JSON.stringify(Object.fromEntries(entries))};`;
+      keys ??= splitCatalogueKeys(app);
+      return `export const words = ${JSON.stringify(pickTexts(language, part === "first" ? keys.first : keys.rest))};`;
     },
   };
+}
+
+const writeLoaders = (language: Language): string =>
+  `${language}: { first: () => import("words:first/${language}"), rest: () => import("words:rest/${language}") }`;
+
+/** Returns the texts of these keys by language: those that `language` has, and the others in English. */
+function pickTexts(language: Language, keys: readonly string[]): Record<Language, object> {
+  const keysByLanguage = Map.groupBy(keys, (key) => (key in catalogueOf(language) ? language : "en"));
+  return Object.fromEntries(
+    [...keysByLanguage].map(([each, itsKeys]) => [
+      each,
+      Object.fromEntries(itsKeys.map((key) => [key, catalogueOf(each)[key]])),
+    ]),
+  );
 }
 
 /**

@@ -37,7 +37,7 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   base: "/pages/",
   publicDir: join(webRoot, "shared/public"),
   plugins: [
-    catalogueParts(),
+    catalogueParts(dirname(page)),
     routeFactsPlugin(dirname(page)),
     react(),
     weightsPlugin(),

@@ -54,8 +54,7 @@ function measureWeight(face: string, entry: Chunk, chunks: ReadonlyMap<string, C
   include(entry);
   // Every page also loads the translations for its first screen. Count the French ones, which are longer than
   // the English.
-  const isFirstCatalogue = (chunk: Chunk | undefined): boolean =>
-    chunk?.facadeModuleId?.endsWith(`words/fr.ts?first=${face}`) ?? false;
+  const isFirstCatalogue = (chunk: Chunk | undefined): boolean => chunk?.facadeModuleId === "words:first/fr";
   const catalogueChunk = [...chunks.values()].find(isFirstCatalogue);
   if (!catalogueChunk) throw new Error(`the first sentences of ${face} are not found among its scripts`);
   include(catalogueChunk);

@@ -10,7 +10,7 @@ import { type NetworkAccess, networkAllows } from "../domain/access/place-networ
 import { defined } from "../domain/defined.ts";
 import { hasPermission, type Permission } from "../domain/access/role-permissions.ts";
 import type { Tls } from "../runtime/tls.ts";
-import { type Language, languageOf } from "../words/index.ts";
+import type { Language } from "../words/index.ts";
 import {
   findApiKey,
   loadToken,
@@ -36,6 +36,7 @@ import { RequestLimit } from "./request-limit.ts";
 import type { RouteAudience } from "./route.ts";
 import { type Authorize, buildServer, sendProblem } from "./server.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
+import { chooseRequestLanguage } from "../words/offered-languages.ts";
 
 export interface ApiOptions {
   /** The data directory, which holds the Unix socket and the API token. */
@@ -68,7 +69,7 @@ export async function startApi(core: Core, webApp: WebApp, options: ApiOptions):
     findApiKey(context, token),
   );
   const languageFor: LanguageOfRequest = (request) =>
-    languageOf(request.headers["accept-language"], context.config.language);
+    chooseRequestLanguage(context, request.headers["accept-language"]);
 
   const requestLimit = new RequestLimit(core.clock);
   const owner: Authorize = () => ({ kind: "owner" });
@@ -98,7 +99,7 @@ export async function startApi(core: Core, webApp: WebApp, options: ApiOptions):
     { ...core, followPrinters: webApp.followPrinters },
     createLiveAdmission(context, webApp, isOwnName),
   );
-  if ((options.pages ?? true) && pagesAreBuilt()) addPages(web, webApp.isNew);
+  if ((options.pages ?? true) && pagesAreBuilt()) addPages(web, webApp.isNew, core.config);
   else addHome(web, webApp, languageFor);
 
   const local = createLazyServer(() => {

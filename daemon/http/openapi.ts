@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { RefusalCode } from "../domain/refusal.ts";
 import { faults } from "../words/faults.ts";
-import { type Language, say } from "../words/index.ts";
+import { type Language, say, toFullLanguage } from "../words/index.ts";
 import { refusalHttpStatus, refusals } from "../words/refusals.ts";
 import { cookieName, csrfHeader } from "./cookies-and-csrf.ts";
 import { type AccessProblemCode, accessProblemStatus, problemType } from "./error-responses.ts";
@@ -69,7 +69,7 @@ function buildOperation(name: string, route: Route, components: Components, lang
   return {
     operationId: operationId(name),
     tags: [route.subject],
-    summary: route.summary[language],
+    summary: route.summary[toFullLanguage(language)],
     "x-quoin-who": route.who,
     security: buildSecurity(route.who, name.startsWith("GET ")),
     ...(route.who === "owner"

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import type { FastifyInstance, FastifyReply } from "fastify";
 import { languageOf, languages } from "../words/index.ts";
 import { addBuiltFiles } from "./built-files.ts";
+import type { Config } from "../../config/index.ts";
 
 /**
  * The folder where `npm run build` puts the web pages. It is at the same relative path on a box as in a
@@ -75,7 +76,7 @@ const pathsBeforeSetup: ReadonlySet<string> = new Set([setupPath, "/trust"]);
  * Adds the routes of the web pages, their assets and the manual. A box that is not set up redirects most
  * pages to the setup.
  */
-export function addPages(app: FastifyInstance, isNew: () => boolean): void {
+export function addPages(app: FastifyInstance, isNew: () => boolean, config: Pick<Config, "language">): void {
   addBuiltFiles(app, "/pages/assets/", join(distFolder, "assets"), { isKept: true });
   for (const [address, webApp] of Object.entries(appByPath)) {
     const show = async (_request: unknown, reply: FastifyReply): Promise<FastifyReply> =>
@@ -86,7 +87,7 @@ export function addPages(app: FastifyInstance, isNew: () => boolean): void {
     // The paths below /add serve installer files (`daemon/features/printers/installers.ts`), not the portal.
     if (address !== "/" && address !== "/add") app.get(`${address}/*`, show);
   }
-  addManual(app);
+  addManual(app, config);
   for (const { address, name, type } of fixedNameFiles)
     app.get(address, async (_request, reply) =>
       reply
@@ -99,11 +100,11 @@ export function addPages(app: FastifyInstance, isNew: () => boolean): void {
 }
 
 /** Adds the manual's routes. They need no sign-in, because the manual also explains how to sign in. */
-function addManual(app: FastifyInstance): void {
+function addManual(app: FastifyInstance, config: Pick<Config, "language">): void {
   for (const language of languages)
     addBuiltFiles(app, `/help/pictures/${language}/`, join(distFolder, "help/pictures", language));
   app.get("/help", async (request, reply) =>
-    reply.redirect(`/help/${languageOf(request.headers["accept-language"])}/`),
+    reply.redirect(`/help/${languageOf(request.headers["accept-language"], config.language)}/`),
   );
   for (const language of languages) {
     const folder = join(distFolder, "help", language);

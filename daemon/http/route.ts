@@ -3,7 +3,7 @@
 import type { z } from "zod";
 import type { AuditAct } from "../domain/reports/audit-acts.ts";
 import type { Permission } from "../domain/access/role-permissions.ts";
-import type { Language } from "../words/index.ts";
+import type { FullLanguage } from "../words/index.ts";
 import type { Subject } from "./schemas/subjects.ts";
 
 /** Who may call a route, and what they need for it. */
@@ -63,7 +63,7 @@ interface RouteSafeguards {
 export const usualSafeguards = { freshProof: "never", approval: "never", repeat: "runs-again" } as const;
 
 interface RouteDescription {
-  readonly summary: Readonly<Record<Language, string>>;
+  readonly summary: Readonly<Record<FullLanguage, string>>;
   /** The heading under which the description of the API lists the route, if not that of its table. */
   readonly subject?: Subject;
   /**

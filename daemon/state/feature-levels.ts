@@ -232,6 +232,9 @@ export const deviceIdentitiesFrom = 4;
 /** Sources and sign-in services give what Windows calls a person. */
 export const windowsNamesFrom = personFields.windowsNames.level;
 
+/** A person can have another language than French or English. An older box would write to them in French. */
+export const furtherLanguagesFrom = 4;
+
 /** Users can add passkeys. */
 export const passkeysFrom = 3;
 

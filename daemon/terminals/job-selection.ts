@@ -17,7 +17,7 @@ import type { ReleaseMode } from "../domain/people/user.ts";
 import type { Message } from "../domain/reports/user-notification.ts";
 import { sumBy } from "../domain/sum.ts";
 import type { CreditView } from "../state/queries/money/credit.ts";
-import type { AwayBox } from "../words/away.ts";
+import type { AwayBox } from "../domain/boxes/away-box.ts";
 import type { Payers } from "./payer-choice.ts";
 
 /** Signed-in user, without anything secret. */

@@ -16,7 +16,7 @@ import type { RuleEffect } from "../domain/limits/rule-effect.ts";
 import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
 import type { Message } from "../domain/reports/user-notification.ts";
 import type { Progress } from "../printing/printers/drivers/driver-interface.ts";
-import type { AwayBox } from "../words/away.ts";
+import type { AwayBox } from "../domain/boxes/away-box.ts";
 import type { StoppedJob } from "./confirmed-job.ts";
 import type { NearestPrinter } from "./job-selection.ts";
 import type { PayerView } from "./payer-choice.ts";

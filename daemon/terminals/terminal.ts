@@ -3,7 +3,7 @@
 
 import type { Touch } from "./touch.ts";
 import { defined } from "../domain/defined.ts";
-import type { QueueName } from "../domain/ids.ts";
+import type { QueueName, UserId } from "../domain/ids.ts";
 import type { CutOff } from "../domain/boxes/offline-status.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
@@ -47,6 +47,7 @@ export interface TerminalHandle {
   /** Shows for a few seconds that this queue prints here, if the terminal is idle. */
   identify(queue: QueueName): void;
   screen(): Screen;
+  signedIn(): UserId | undefined;
   /** Number of card taps so far. */
   cards(): number;
   /** How many times a two-line display has turned its page since the screen changed. */
@@ -204,6 +205,11 @@ class TerminalShell implements TerminalHandle {
     return cutOff.since() === undefined
       ? defined({ sellsCards: service.cardPrice?.(terminal.name) })
       : { cutOff: true };
+  }
+
+  signedIn(): UserId | undefined {
+    const { state } = this.#session;
+    return "visit" in state ? state.visit?.person.id : undefined;
   }
 
   cards(): number {

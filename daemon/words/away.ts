@@ -1,13 +1,9 @@
 // The text that tells a user that a job's document is on an unreachable box.
 import { formatMoment } from "./format.ts";
 import { type Language, say } from "./say.ts";
+import type { AwayBox } from "../domain/boxes/away-box.ts";
 
-export interface AwayBox {
-  /** The box that holds the document. */
-  readonly box: string;
-  /** When that box last responded, in ms since 1970. */
-  readonly seenAt?: number;
-}
+export type { AwayBox };
 
 export const unreachableBoxText = (language: Language, { seenAt }: AwayBox, zone?: string): string =>
   seenAt === undefined

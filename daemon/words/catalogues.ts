@@ -2,6 +2,17 @@
 // one language is loaded.
 import { en, type Key } from "./en.ts";
 import { fr } from "./fr.ts";
-import type { Text } from "./shape.ts";
+import { readLanguageFile } from "./language-files.ts";
+import { type FullLanguage, type Language, locales } from "./languages.ts";
+import type { Catalogue, Text } from "./shape.ts";
 
-export const catalogues: Readonly<Record<"fr" | "en", Readonly<Record<Key, Text>>>> = { fr, en };
+export const catalogues: Readonly<Record<FullLanguage, Readonly<Record<Key, Text>>>> = { fr, en };
+
+const loaded = new Map<Language, Catalogue>(Object.entries(catalogues));
+
+/** Returns the texts that a language has. Its file is read when somebody first needs it. */
+export function catalogueOf(language: Language): Catalogue {
+  const tag = locales[language];
+  if (tag !== undefined && !loaded.has(language)) loaded.set(language, readLanguageFile(tag));
+  return loaded.get(language) ?? {};
+}

@@ -69,8 +69,17 @@ export function disambiguateAmount(
  */
 export const formatAmount = (language: Language, amount: number): string => {
   const plain = showMoney(money(amount)).replace(/\.\d{3}$/, "$&0");
-  return language === "fr" ? plain.replace(".", ",") : plain;
+  return hasDecimalComma(language) ? plain.replace(".", ",") : plain;
 };
+
+const decimalCommas = new Map<Language, boolean>();
+
+/** Says whether a language writes a half as 0,5. Its spreadsheets then separate cells with semicolons. */
+export function hasDecimalComma(language: Language): boolean {
+  const hasComma = decimalCommas.get(language) ?? formatCount(language, 0.5).includes(",");
+  decimalCommas.set(language, hasComma);
+  return hasComma;
+}
 
 /**
  * Formats date and time, as in "15 déc. 2014, 18:57:59". `zone` is an IANA name and defaults to the

@@ -4,4 +4,12 @@ export { firstPartOf } from "../domain/jobs/job-parts.ts";
 export { foldForSearch } from "../domain/search-text.ts";
 export { watermarkNumberPattern } from "../domain/jobs/watermark.ts";
 export type { Key } from "./en.ts";
-export { fill, isKey, type Language, languageOf, languages, say, sayAt, type Values } from "./say.ts";
+export {
+  allLanguages,
+  type FullLanguage,
+  type Language,
+  languageOf,
+  languages,
+  toFullLanguage,
+} from "./languages.ts";
+export { fill, isKey, say, sayAt, type Values } from "./say.ts";

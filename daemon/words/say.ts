@@ -1,22 +1,15 @@
 // Looks up a text in a translation catalogue, picks its plural form and fills in its {placeholders}. All
 // user-facing texts come from the catalogues.
-import { catalogues } from "./catalogues.ts";
+import { catalogueOf, catalogues } from "./catalogues.ts";
 import type { Key, Words } from "./en.ts";
 import type { Placeholders } from "./shape.ts";
 import type { PlaceKind } from "../domain/boxes/place-kind.ts";
+import { type Language, locales } from "./languages.ts";
 
-/** The supported languages. The first is the default. */
-export const languages = ["fr", "en"] as const;
-export type Language = (typeof languages)[number];
+export { type Language, languageOf, languages, locales } from "./languages.ts";
 
 /** The value of a {placeholder}. Numbers are formatted for the language. */
 export type PlaceholderValue = string | number;
-
-/**
- * The locale used for numbers, money and dates. British English writes dates day first, like the rest of
- * Europe.
- */
-export const locales: Readonly<Record<Language, string>> = { fr: "fr-FR", en: "en-GB" };
 
 /** The arguments for a text: exactly the placeholders that it contains. */
 export type Values<K extends Key> = [Placeholders<Words[K]>] extends [never]
@@ -39,7 +32,9 @@ export function sayAt<K extends Key>(
   ...values: Values<K>
 ): string {
   const variant = `${key}@${kind}`;
-  return fill(language, isKey(variant) ? variant : key, values[0] ?? {});
+  // The common wording in the reader's language is better than the kind's own in English.
+  const hasVariant = isKey(variant) && variant in catalogueOf(findTextLanguage(language, key));
+  return fill(language, hasVariant ? variant : key, values[0] ?? {});
 }
 
 /**
@@ -52,9 +47,7 @@ export function fill(
   key: Key,
   values: Readonly<Record<string, PlaceholderValue>>,
 ): string {
-  const text = catalogues[language][key];
-  const sentence = typeof text === "string" ? text : text[pluralFormOf(language, values["n"])];
-  const typesetSentence = typeset(language, sentence);
+  const typesetSentence = typeset(language, findSentence(language, key, Number(values["n"] ?? 0)));
   return typesetSentence.replace(/\{(\w+)\}/g, (placeholder, name: string, at: number) => {
     const value = Object.hasOwn(values, name) ? values[name] : undefined;
     if (value === undefined) return placeholder;
@@ -87,15 +80,18 @@ export const typeset = (language: Language, sentence: string): string =>
 export const isKey = (key: string): key is Key =>
   Object.values(catalogues).some((catalogue) => Object.hasOwn(catalogue, key));
 
-const rules = { fr: new Intl.PluralRules("fr"), en: new Intl.PluralRules("en") };
-const pluralFormOf = (language: Language, n: PlaceholderValue | undefined): "one" | "other" =>
-  rules[language].select(Number(n ?? 0)) === "one" ? "one" : "other";
+/** What a language lacks comes in English. */
+const findTextLanguage = (language: Language, key: Key): Language =>
+  key in catalogueOf(language) ? language : "en";
 
-/** Picks the supported language for an Accept-Language header or IPP natural language. */
-export function languageOf(requested: string | undefined, fallback: Language = languages[0]): Language {
-  for (const part of (requested ?? "").toLowerCase().split(",")) {
-    const found = languages.find((language) => part.trim().split(/[-_;]/)[0] === language);
-    if (found) return found;
-  }
-  return fallback;
+const pluralRules = new Map<Language, Intl.PluralRules>();
+
+function findSentence(wanted: Language, key: Key, count: number): string {
+  const language = findTextLanguage(wanted, key);
+  const text = catalogueOf(language)[key];
+  if (text === undefined) throw new Error(`there is no text for ${key}`);
+  if (typeof text === "string") return text;
+  const rules = pluralRules.get(language) ?? new Intl.PluralRules(locales[language]);
+  pluralRules.set(language, rules);
+  return text[rules.select(count)] ?? text.other;
 }

@@ -6,6 +6,7 @@ import { musts } from "./fr/setting-values.ts";
 import { settings as fr } from "./fr/settings.ts";
 import { sections as frSections } from "./fr/setting-sections.ts";
 import { fill, type Language, typeset } from "./say.ts";
+import { type FullLanguage, toFullLanguage } from "./languages.ts";
 
 /** A setting as `config/` describes it, in English. */
 export interface DescribedSetting {
@@ -53,7 +54,7 @@ const mailOptions = (none: string, password: string): Record<string, Readonly<Re
 });
 
 /** The labels of each setting's choices, keyed by the setting's name or section. */
-const options: Readonly<Record<Language, Readonly<Record<string, Readonly<Record<string, string>>>>>> = {
+const options: Readonly<Record<FullLanguage, Readonly<Record<string, Readonly<Record<string, string>>>>>> = {
   fr: {
     messages: notices.fr,
     language: languages,
@@ -77,7 +78,8 @@ const options: Readonly<Record<Language, Readonly<Record<string, Readonly<Record
  * defined for its group of settings, or else the choice's value itself.
  */
 export function settingOptionText(language: Language, name: string, option: string): string {
-  const labels = options[language][name] ?? options[language][name.split(".")[0] ?? ""];
+  const bySetting = options[toFullLanguage(language)];
+  const labels = bySetting[name] ?? bySetting[name.split(".")[0] ?? ""];
   return labels?.[option] ?? option;
 }
 
@@ -95,7 +97,7 @@ export function settingText(
   bounds: { readonly least: string; readonly most: string },
 ): SettingText {
   const { name, section, what, mustBe } = setting;
-  if (language === "en") {
+  if (language !== "fr") {
     const english: { readonly label: string; readonly what?: string } | undefined = lookUp(en, name);
     return {
       label: english?.label ?? name,

@@ -1,10 +1,13 @@
 // The types that check a translation catalogue's keys and its texts' {placeholders}.
 
-/**
- * A text, or its singular and plural forms for a count `{n}`. Other languages may need more of CLDR's plural
- * forms.
- */
+/** A text, or its singular and plural forms for a count `{n}`. */
 export type Text = string | { readonly one: string; readonly other: string };
+
+/** The forms of a text by CLDR's plural categories. `other` stands in for those that are left out. */
+type PluralForms = Readonly<Partial<Record<Intl.LDMLPluralRule, string>>> & { readonly other: string };
+
+/** The texts that any language has, by key. */
+export type Catalogue = Readonly<Record<string, string | PluralForms>>;
 
 /**
  * The type of a translation of the catalogue `Source`. It must have the same keys, and plural forms wherever

@@ -113,7 +113,7 @@ test("the command line presets an empty box that has no name yet", async (t) => 
   await assertCalendarYear(client);
   assert.ok(!(await client.call("GET /api/v1/unused-services", {})).names.includes("guests"));
   assert.match((await quoin("--kind", "office", "--dry-run")).stdout, /Tabs shown: Queues/);
-  assert.match((await quoin("--languages", "fr,de")).stderr, /“de” isn't one of/);
+  assert.match((await quoin("--languages", "fr,xx")).stderr, /“xx” isn't one of/);
   assert.match((await quoin("Copies", "--languages", "en")).stdout, /Copy shop.*Languages: en\n/s);
 });
 

@@ -130,7 +130,7 @@ test("on the portal's account page a user generates a new sign-in code, and pick
   await expandSections(page, "portal.mine", "portal.secrets");
   await page.getByText("Vous avez déjà un code.").waitFor();
   assert.equal(await page.getByText(codeText).count(), 0, "shown once");
-  await page.getByText("English").click();
+  await page.getByLabel("Langue", { exact: true }).selectOption("en");
   await page.getByRole("heading", { name: "What you printed" }).waitFor();
   await page.reload();
   await page.getByRole("heading", { name: "What you printed" }).waitFor();
@@ -144,7 +144,7 @@ test("on the portal's account page a user generates a new sign-in code, and pick
     .getByRole("link", { name: say("en", "portal.account") })
     .click();
   await page.getByRole("heading", { name: say("en", "portal.mine"), exact: true }).click();
-  await page.getByText("Français").click();
+  await page.getByLabel("Language", { exact: true }).selectOption("fr");
   await page.getByText("Ce que vous avez imprimé").waitFor();
 });
 

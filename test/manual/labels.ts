@@ -2,17 +2,17 @@
 import { catalogues } from "../../daemon/words/catalogues.ts";
 import { settings as en } from "../../daemon/words/en/settings.ts";
 import { settings as fr } from "../../daemon/words/fr/settings.ts";
-import { fill, isKey, type Language } from "../../daemon/words/index.ts";
+import { fill, isKey, type Language, toFullLanguage } from "../../daemon/words/index.ts";
 
 /** Removes the differences of typography between a catalogue and a chapter. */
 const simplify = (text: string): string => text.replaceAll("’", "'").replaceAll(/\s+/g, " ");
 
 /** Returns the labels that no text of the product matches. An ellipsis stands for a placeholder. */
 export function findUnknownLabels(language: Language, labels: readonly string[]): readonly string[] {
-  const texts = Object.keys(catalogues[language])
+  const texts = Object.keys(catalogues[toFullLanguage(language)])
     .filter(isKey)
     .map((key) => fill(language, key, { n: "…" }).replaceAll(/\{\w+\}/g, "…"));
-  const settingLabels = Object.values({ en, fr }[language]).map(({ label }) => label);
+  const settingLabels = Object.values({ en, fr }[toFullLanguage(language)]).map(({ label }) => label);
   const known = new Set([...texts, ...settingLabels].map(simplify));
   return labels.filter((label) => !known.has(simplify(label)));
 }

@@ -2,7 +2,7 @@
 // that takes or compares the screenshot.
 import type { Page } from "playwright-core";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type Language, languages } from "../../daemon/words/index.ts";
+import { type Language, languages, toFullLanguage } from "../../daemon/words/index.ts";
 import { newDirectory, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
 import { type CleanupContext, openBrowser, openWindow, type WindowOptions } from "../e2e/browser.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
@@ -98,7 +98,7 @@ async function openStartPage(
     if (viewer === "nobody") return;
     await page
       .getByLabel(say("sign-in.login"))
-      .fill(viewer === "administrator" ? administratorLogins[language] : viewer);
+      .fill(viewer === "administrator" ? administratorLogins[toFullLanguage(language)] : viewer);
     await page.getByLabel(say("sign-in.password"), { exact: true }).fill(password);
     await page.getByRole("button", { name: say("sign-in.enter") }).click();
     await page.getByRole("navigation").first().waitFor();

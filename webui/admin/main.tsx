@@ -9,7 +9,6 @@ import { ToastProvider } from "../shared/toast.tsx";
 import { useWords } from "../shared/words.tsx";
 import { Console } from "./frame/console.tsx";
 import { AddressConfirmation } from "./network/address-confirmation.tsx";
-import { catalogues } from "./sentences.ts";
 import { SetupGate, setupQuery } from "./first-run/set-up.tsx";
 import "./frame/look.css";
 import "../shared/thumbs.css";
@@ -53,6 +52,5 @@ void renderApp(
       </SetupGate>
     </Route>
   </Switch>,
-  catalogues,
   [setupQuery, sessionQuery],
 );

@@ -10,6 +10,7 @@ import rail from "./rail.module.css";
 import { screenHelpOf } from "./screen-help.ts";
 import type { KioskScreen } from "./screens.ts";
 import { useWording } from "./wording.ts";
+import { toFullLanguage } from "../../daemon/words/index.ts";
 
 export default function HelpPanel({
   screen,
@@ -21,7 +22,7 @@ export default function HelpPanel({
   const { say, language } = useWording();
   const { sentences, place } = screenHelpOf(screen.state);
   const origin = useLinkOrigin();
-  const address = `${origin}/help/${language}/${place}`;
+  const address = `${origin}/help/${toFullLanguage(language)}/${place}`;
   return (
     <div className={`${css.base} ${help.panel}`} role="dialog" aria-modal="true" aria-labelledby="help-title">
       <h2 id="help-title" className={css.title}>

@@ -4,6 +4,7 @@ import { type ReactNode, useState } from "react";
 import { TouchButton } from "./controls.tsx";
 import css from "./login.module.css";
 import { useWording } from "./wording.ts";
+import { toFullLanguage } from "../../daemon/words/index.ts";
 
 const digits = "1234567890";
 
@@ -31,7 +32,7 @@ export function Keyboard({ type, few }: { readonly type: EditText; readonly few:
   const [layer, setLayer] = useState(0);
   const layers: readonly (readonly [string, string])[] = few
     ? compactLayers.map((keys) => [keys, ""])
-    : [fullLayouts[language], fullLayouts.signs];
+    : [fullLayouts[toFullLanguage(language)], fullLayouts.signs];
   const [first, last] = layers[layer] ?? ["", ""];
   const next = (layer + 1) % layers.length;
   const renderKey = (letter: string): ReactNode => {

@@ -2,6 +2,5 @@
 import { renderApp } from "../shared/root.tsx";
 import "./tokens.css";
 import { Kiosk } from "./kiosk.tsx";
-import { catalogues } from "./sentences.ts";
 
-void renderApp("kiosk", <Kiosk />, catalogues);
+void renderApp("kiosk", <Kiosk />);

@@ -7,7 +7,6 @@ import { relayServiceProof } from "../shared/service-proof.ts";
 import { SignedIn, sessionQuery } from "../shared/session.tsx";
 import "../shared/thumbs.css";
 import { Portal } from "./portal.tsx";
-import { catalogues } from "./sentences.ts";
 
 const VisitPage = lazySection(() => import("./visit.tsx").then((file) => file.VisitPage), 640);
 const VisitStartPage = lazySection(
@@ -47,4 +46,4 @@ const page =
       ? "welcome"
       : "my";
 const hasSession = page === "my" || page === "guest";
-void renderApp("portal", pages[page], catalogues, hasSession ? [sessionQuery] : [], { isLazy: !hasSession });
+void renderApp("portal", pages[page], hasSession ? [sessionQuery] : [], { isLazy: !hasSession });

@@ -2,10 +2,12 @@
 // `daemon/words/catalogues.ts` (see `webui/vite.config.ts`).
 export const catalogues: Record<string, object> = {};
 
-/** Adds translations to a language's catalogue. */
-export function extendCatalogue(language: string, words: object): true {
-  catalogues[language] = { ...catalogues[language], ...words };
-  return true;
+export const catalogueOf = (language: string): object => catalogues[language] ?? {};
+
+/** Adds translations, given by language, to those already loaded. */
+export function extendCatalogues(added: Readonly<Record<string, object>>): void {
+  for (const [language, words] of Object.entries(added))
+    catalogues[language] = { ...catalogueOf(language), ...words };
 }
 
 const fullyLoaded = Promise.withResolvers<unknown>();

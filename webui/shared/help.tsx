@@ -4,6 +4,7 @@ import { IconHelp } from "@tabler/icons-react";
 import type { HelpAddress } from "../help/chapters.ts";
 import classes from "./help.module.css";
 import { useWords } from "./words.tsx";
+import { toFullLanguage } from "../../daemon/words/index.ts";
 
 /** Name of the browser tab that all help links reuse. */
 export const helpTab = "quoin-help";
@@ -13,7 +14,7 @@ export function HelpButton({ place }: { readonly place: HelpAddress }) {
   const { say, language } = useWords();
   return (
     <a
-      href={`/help/${language}/${place}`}
+      href={`/help/${toFullLanguage(language)}/${place}`}
       target={helpTab}
       className={classes.button}
       title={say("help.open")}
@@ -28,7 +29,11 @@ export function HelpButton({ place }: { readonly place: HelpAddress }) {
 export function HelpLink({ place }: { readonly place: HelpAddress }) {
   const { say, language } = useWords();
   return (
-    <Anchor href={`/help/${language}/${place}`} target={helpTab} aria-label={say("help.open.tab")}>
+    <Anchor
+      href={`/help/${toFullLanguage(language)}/${place}`}
+      target={helpTab}
+      aria-label={say("help.open.tab")}
+    >
       {say("help.open")}
     </Anchor>
   );

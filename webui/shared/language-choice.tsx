@@ -1,5 +1,6 @@
 // Switch between the languages that the place offers, each labelled in its own language.
-import { SegmentedControl } from "@mantine/core";
+import { Input } from "@mantine/core";
+import { IconWorld } from "@tabler/icons-react";
 import { languageNames } from "./language-names.ts";
 import { type Language, useWords } from "./words.tsx";
 
@@ -7,14 +8,24 @@ export function LanguageChoice({ chosen }: { readonly chosen?: (language: Langua
   const { language, offered, choose, say } = useWords();
   if (offered.length < 2) return null;
   return (
-    <SegmentedControl
+    <Input
+      component="select"
       aria-label={say("page.language")}
+      leftSection={<IconWorld size={18} aria-hidden />}
+      w="fit-content"
+      flex="none"
+      pointer
       value={language}
-      onChange={(selected) => {
-        choose(selected);
-        chosen?.(selected);
+      onChange={({ currentTarget: { value } }) => {
+        choose(value);
+        chosen?.(value);
       }}
-      data={offered.map((each) => ({ value: each, label: languageNames[each] }))}
-    />
+    >
+      {offered.map((each) => (
+        <option key={each} value={each} lang={each}>
+          {languageNames[each]}
+        </option>
+      ))}
+    </Input>
   );
 }

@@ -1,7 +1,7 @@
 // Chooses a page's language among those that the place offers.
-import { type Language, languageOf, languages } from "../../daemon/words/index.ts";
+import { type Language, languageOf, languages, allLanguages } from "../../daemon/words/index.ts";
 
-/** The console has every language. The kiosk is shared, so it remembers nobody's choice. */
+/** The console has French and English. The kiosk is shared, so it remembers nobody's choice. */
 export type App = "admin" | "portal" | "kiosk";
 
 interface LanguageFacts {
@@ -10,15 +10,16 @@ interface LanguageFacts {
   readonly ofPlace: readonly Language[] | undefined;
   /** The choice that is saved on this device. */
   readonly saved: string | null;
+  /** The browser's languages, separated by commas. */
   readonly ofBrowser: string;
 }
 
 export const listPageLanguages = (app: App, ofPlace: LanguageFacts["ofPlace"]): readonly Language[] =>
-  app === "admin" || !ofPlace ? languages : ofPlace;
+  app === "admin" ? languages : (ofPlace ?? allLanguages);
 
 export function choosePageLanguage({ app, ofPlace, saved, ofBrowser }: LanguageFacts): Language {
-  const first = ofPlace?.[0];
-  if (app === "kiosk") return first ?? languageOf(ofBrowser);
-  const wanted = languageOf(saved ?? ofBrowser, first);
-  return first === undefined || listPageLanguages(app, ofPlace).includes(wanted) ? wanted : first;
+  const offered = listPageLanguages(app, ofPlace);
+  const own = ofPlace?.find((each) => offered.includes(each));
+  const chosen = app === "kiosk" ? own : offered.find((each) => each === saved);
+  return chosen ?? languageOf(ofBrowser, own, offered);
 }

@@ -16,7 +16,7 @@ import { Problem, setRequestLanguage, UnreachableError } from "./api.ts";
 import { trackCatalogueLoading } from "./catalogues.ts";
 import { refetchRoute } from "./queries.ts";
 import { theme } from "./theme.ts";
-import { type Catalogues, findLanguage, loadCataloguePart, WordsProvider } from "./words.tsx";
+import { findLanguage, loadCataloguePart, WordsProvider } from "./words.tsx";
 import { establishmentQuery } from "./establishment-query.ts";
 import type { App } from "./page-language.ts";
 
@@ -77,7 +77,6 @@ const prefetchWaitMs = 400;
 export async function renderApp(
   app: App,
   page: ReactNode,
-  catalogues: Catalogues,
   queries: readonly Pick<FetchQueryOptions, "queryKey" | "queryFn">[] = [],
   { isLazy = false } = {},
 ): Promise<void> {
@@ -87,21 +86,20 @@ export async function renderApp(
     client.prefetchQuery(establishmentQuery),
     ...queries.map((each) => client.prefetchQuery(each)),
   ]);
-  const { first, rest } = catalogues[language];
-  while (!(await loadCataloguePart(language, first))) await pause(retryMs);
+  while (!(await loadCataloguePart(language, "first"))) await pause(retryMs);
   await Promise.race([prefetches, pause(prefetchWaitMs)]);
   // Service workers exist only in a secure context. Elsewhere the page works without one.
   navigator.serviceWorker?.register("/worker.js").catch(() => undefined);
   const loadRemainingTexts = async (): Promise<void> => {
     if (!isLazy) await Promise.race([waitForFirstPaint(), pause(paintTimeoutMs)]);
-    while (!(await loadCataloguePart(language, rest))) await pause(retryMs);
+    while (!(await loadCataloguePart(language, "rest"))) await pause(retryMs);
   };
   trackCatalogueLoading(loadRemainingTexts());
   createRoot(document.getElementById("root") as HTMLElement).render(
     <StrictMode>
       <MantineProvider theme={theme} defaultColorScheme="auto">
         <QueryClientProvider client={client}>
-          <WordsProvider app={app} initial={language} catalogues={catalogues}>
+          <WordsProvider app={app} initial={language}>
             {page}
           </WordsProvider>
         </QueryClientProvider>

@@ -20,7 +20,8 @@ import { useLiveUpdates } from "./live.ts";
 import { derivedKey } from "./queries.ts";
 import { SignInPage } from "./sign-in.tsx";
 import { PageSpinner, UnreachableNotice } from "./states.tsx";
-import { CurrencyContext, languages, PrinterTitlesContext, TimeZoneContext, useWords } from "./words.tsx";
+import { CurrencyContext, PrinterTitlesContext, TimeZoneContext, useWords } from "./words.tsx";
+import { allLanguages } from "../../daemon/words/index.ts";
 
 const ChoosePasswordPage = lazyComponent(() =>
   import("./choose-password.tsx").then((file) => file.ChoosePasswordPage),
@@ -101,7 +102,7 @@ export function SignedIn({ why, start: Start, expectsRestarts = false, children 
       <CurrencyContext value={current.currency}>
         <div key={current.login} style={{ display: data === null ? "none" : "contents" }}>
           <TimeZoneContext value={current.zone}>
-            <LanguageSync language={current.language} />
+            <LanguageSync language={current.visit ? undefined : current.language} />
             <PrinterTitlesContext value={current.printerTitles}>
               {data && <LiveUpdates key={String(expectsRestarts)} isSilent={expectsRestarts} />}
               <CutOffNotice />
@@ -136,7 +137,7 @@ function LanguageSync({ language }: { readonly language: string | undefined }) {
   const client = useQueryClient();
   const fetchedLanguage = useRef(uiLanguage);
   useEffect(() => {
-    const savedLanguage = languages.find((each) => each === language);
+    const savedLanguage = allLanguages.find((each) => each === language);
     if (savedLanguage) choose(savedLanguage);
   }, [language, choose]);
   // Refetch after a language change, because cached responses contain text in the previous language.

@@ -6,7 +6,8 @@ import { formatCount, formatDate, formatMoment, formatMoney, formatWhen } from "
 import { type Key, type Language, languages, say, type Values, sayAt } from "../../daemon/words/index.ts";
 import { toTermKey } from "../../daemon/words/term-names.ts";
 import { setRequestLanguage } from "./api.ts";
-import { extendCatalogue } from "./catalogues.ts";
+import { type CataloguePart, catalogueLoaders } from "./catalogue-loaders.ts";
+import { extendCatalogues } from "./catalogues.ts";
 import { reloadIfReachable } from "./reload.ts";
 import { useQuery } from "@tanstack/react-query";
 import { establishmentQuery } from "./establishment-query.ts";
@@ -50,35 +51,25 @@ export const TimeZoneContext = createContext<string | undefined>(undefined);
 export const PrinterTitlesContext = createContext<Readonly<Record<string, string>>>({});
 const storageKey = "quoin-language";
 
-type CatalogueLoader = () => Promise<{ readonly words: object }>;
-/**
- * Translation loaders for each language: `first` loads the texts that an app's first screen needs, and `rest`
- * loads the others (see webui/catalogue-parts.ts).
- */
-export type Catalogues = Readonly<
-  Record<Language, { readonly first: CatalogueLoader; readonly rest: CatalogueLoader }>
->;
-
 /**
  * Downloads one part of a language's translations and adds it to those already loaded. Returns false if the
  * download failed.
  */
-export const loadCataloguePart = (language: Language, part: CatalogueLoader): Promise<boolean> =>
-  part().then(
-    ({ words }) => extendCatalogue(language, words),
-    () => false,
-  );
+export async function loadCataloguePart(language: Language, part: CataloguePart): Promise<boolean> {
+  const loaded = await catalogueLoaders[language]?.[part]().catch(() => undefined);
+  if (loaded) extendCatalogues(loaded.words);
+  return loaded !== undefined;
+}
 
 /** Returns the page's language, from what this device and the place say. */
 export const findLanguage = (
   app: App,
   ofPlace: readonly Language[] | undefined,
   saved = localStorage.getItem(storageKey),
-): Language => choosePageLanguage({ app, ofPlace, saved, ofBrowser: navigator.language });
+): Language => choosePageLanguage({ app, ofPlace, saved, ofBrowser: navigator.languages.join() });
 
 interface ProviderProps {
   readonly app: App;
-  readonly catalogues: Catalogues;
   /** The language whose first translations are loaded already. */
   readonly initial: Language;
   readonly children: ReactNode;
@@ -88,7 +79,7 @@ interface ProviderProps {
  * Provider for {@link useWords}. It holds the page's language, and loads a language's translations before
  * switching to that language.
  */
-export function WordsProvider({ app, catalogues, initial, children }: ProviderProps) {
+export function WordsProvider({ app, initial, children }: ProviderProps) {
   const { vocabulary, terms, languages: ofPlace } = useQuery(establishmentQuery).data ?? {};
   const [saved, setSaved] = useState(() => localStorage.getItem(storageKey));
   const [lent, lend] = useState<Language | undefined>();
@@ -100,8 +91,7 @@ export function WordsProvider({ app, catalogues, initial, children }: ProviderPr
     if (wanted === language) return;
     // The later of two quick changes wins, no matter whose translations finish loading first.
     let isLatest = true;
-    const { first, rest } = catalogues[wanted];
-    void Promise.all([loadCataloguePart(wanted, first), loadCataloguePart(wanted, rest)]).then(
+    void Promise.all([loadCataloguePart(wanted, "first"), loadCataloguePart(wanted, "rest")]).then(
       async (results) => {
         if (results.includes(false)) await reloadIfReachable();
         else if (isLatest) setLanguage(wanted);
@@ -110,7 +100,7 @@ export function WordsProvider({ app, catalogues, initial, children }: ProviderPr
     return () => {
       isLatest = false;
     };
-  }, [catalogues, wanted, language]);
+  }, [wanted, language]);
   // This callback is stable, so effects that use it do not rerun when the language changes.
   const choose = useCallback((target: Language) => {
     localStorage.setItem(storageKey, target);
@@ -119,7 +109,8 @@ export function WordsProvider({ app, catalogues, initial, children }: ProviderPr
   const words = useMemo(
     (): Omit<Words, SiteDependentKeys> => ({
       language,
-      offered: listPageLanguages(app, ofPlace),
+      // A reader may have got English at a place that does not offer it.
+      offered: [...new Set([...listPageLanguages(app, ofPlace), language])],
       choose,
       lend,
       say: (key, ...values) =>

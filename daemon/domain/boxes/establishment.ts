@@ -20,7 +20,7 @@ export interface PlaceDescription {
   readonly vocabulary?: PlaceKind;
   /** The tabs that an administrator has switched on, besides those of the kind. */
   readonly tabs?: readonly TabTopic[];
-  /** The languages on offer. The setting `language` says which comes first. */
+  /** The languages on offer, the default first. Between French and English the setting `language` decides. */
   readonly languages?: readonly string[];
 }
 

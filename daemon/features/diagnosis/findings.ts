@@ -11,6 +11,7 @@ import { listBoxesToAsk } from "./other-boxes.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
 import { sortByGravity } from "./gravity.ts";
+import { toFullLanguage } from "../../words/index.ts";
 
 /** A site with more of any of these is large. */
 const smallSite = { people: 2_000, printers: 50, otherBoxes: 10 };
@@ -101,12 +102,12 @@ async function askBox(
   { id, name }: BoxRecord,
   language: Language,
 ): Promise<FindingView[]> {
-  const report = await context.otherBoxes.fetchReport(id, language);
+  const report = await context.otherBoxes.fetchReport(id, toFullLanguage(language));
   if (report) return report.findings.map((each) => ({ ...each, boxes: [id] }));
   const open = Object.entries(context.accounting.query({ name: "incidents" })).flatMap(
     ([incident, { boxes, texts }]): FindingView[] => {
       const { code, subject } = parseFindingId(incident);
-      const text = boxes.includes(id) ? texts[language] : undefined;
+      const text = boxes.includes(id) ? texts[toFullLanguage(language)] : undefined;
       return text ? [{ level: "needs", code, ...defined({ subject }), ...text, boxes: [id] }] : [];
     },
   );

@@ -4,6 +4,7 @@ import { dayMs } from "../../domain/time-units.ts";
 import { dateOf } from "../../runtime/clock.ts";
 import { linkOrigin } from "./public-origin.ts";
 import type { NetworkContext } from "./service.ts";
+import { toFullLanguage } from "../../words/index.ts";
 
 /** The file is written from the settings at each request, so a copy of it need not last long. */
 const validMs = 30 * dayMs;
@@ -20,7 +21,7 @@ function findOrigin({ protocol, host }: FastifyRequest, { addresses }: NetworkCo
 export function addSecurityTxt(app: FastifyInstance, context: NetworkContext): void {
   app.get("/.well-known/security.txt", async (request, reply) => {
     const { language, network } = context.config;
-    const policy = `${linkOrigin(context, findOrigin(request, context))}/help/${language}/network#flaws`;
+    const policy = `${linkOrigin(context, findOrigin(request, context))}/help/${toFullLanguage(language)}/network#flaws`;
     const contact = network.securityContact ?? policy;
     const lines = [
       ...(network.securityContact === undefined

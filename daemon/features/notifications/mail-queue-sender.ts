@@ -15,7 +15,7 @@ import { roles } from "../../domain/people/user.ts";
 import type { Mail } from "../../runtime/mail/smtp.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { formatWhen } from "../../words/format.ts";
-import { fill, type Language, say } from "../../words/index.ts";
+import { fill, type Language, say, toFullLanguage } from "../../words/index.ts";
 import { messageSentence } from "../../words/messages.ts";
 import { chooseLanguage } from "../../words/offered-languages.ts";
 import { publicOrigin } from "../network/index.ts";
@@ -185,7 +185,7 @@ async function buildIncidentMails(
   const site = findSiteName(context);
   const origin = publicOrigin(context);
   return findIncidentRecipients(context, id).flatMap(({ to, language }) => {
-    const found = texts[language];
+    const found = texts[toFullLanguage(language)];
     if (!found) return [];
     const at = formatWhen(language, since, context.zone);
     const subject = isOver

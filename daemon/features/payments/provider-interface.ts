@@ -5,12 +5,12 @@ import type { PaymentId } from "../../domain/ids.ts";
 import { type Money, zero } from "../../domain/money/money.ts";
 import type { PaymentMode, PaymentReport } from "../../domain/money/payment.ts";
 import type { HttpRequest, HttpResponse } from "../../runtime/outgoing/http-client.ts";
-import type { Language } from "../../words/index.ts";
+import type { Language, FullLanguage } from "../../words/index.ts";
 
 /** One input field in the form for setting up a contract with a payment provider. */
 export interface ContractField {
   readonly name: string;
-  readonly label: Readonly<Record<Language, string>>;
+  readonly label: Readonly<Record<FullLanguage, string>>;
   readonly pattern: RegExp;
   /** A secret field is stored encrypted and never shown again. */
   readonly secret?: true;
@@ -20,7 +20,7 @@ export interface ContractField {
   /** The allowed values. The first is the default. */
   readonly options?: readonly {
     readonly value: string;
-    readonly label: Readonly<Record<Language, string>>;
+    readonly label: Readonly<Record<FullLanguage, string>>;
   }[];
 }
 

@@ -9,7 +9,7 @@ import { hasPermission } from "../../domain/access/role-permissions.ts";
 import type { User } from "../../domain/people/user.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
-import type { Language } from "../../words/index.ts";
+import { type Language, toFullLanguage } from "../../words/index.ts";
 import type { ContractField, PaymentProvider } from "./provider-interface.ts";
 import { findPaymentProvider } from "./registry.ts";
 import type { PaymentContractView, PaymentProviderView } from "./routes/contracts.ts";
@@ -58,10 +58,13 @@ export const toProviderView = (
   registersAddress: provider.registersAddress,
   fields: provider.fields.map(({ name: field, label, secret, optional, options = [] }: ContractField) => ({
     name: field,
-    label: label[language],
+    label: label[toFullLanguage(language)],
     secret: secret === true,
     optional: optional === true,
-    options: options.map((option) => ({ value: option.value, label: option.label[language] })),
+    options: options.map((option) => ({
+      value: option.value,
+      label: option.label[toFullLanguage(language)],
+    })),
   })),
 });
 

@@ -6,8 +6,8 @@ import { escapeCsvCell } from "../../runtime/sheets/csv-cell.ts";
 import { type Language, locales } from "../../words/say.ts";
 import type { ColumnKind } from "./job-report-definitions.ts";
 import type { ReportTable, ReportTableColumn, Sheet, SheetRow } from "./table.ts";
+import { hasDecimalComma } from "../../words/format.ts";
 
-const separators: Readonly<Record<Language, string>> = { fr: ";", en: "," };
 /** Without this mark, spreadsheets read UTF-8 as a legacy encoding. */
 const byteOrderMark = "\uFEFF";
 
@@ -51,7 +51,7 @@ export const formatCsvRows = (
 
 /** Joins cells that are already escaped into one line. */
 export const joinCsvCells = (cells: readonly string[], language: Language): string =>
-  `${cells.join(separators[language])}\r\n`;
+  `${cells.join(hasDecimalComma(language) ? ";" : ",")}\r\n`;
 
 const decimals: Readonly<Record<ColumnKind, number>> = {
   text: 0,

@@ -9,7 +9,7 @@ import { describeKindChange } from "../../words/place-kinds.ts";
 import { say } from "../../words/say.ts";
 import { calendarOptions, listCalendarLines } from "./cli/calendar.ts";
 import type { EstablishmentView } from "./routes/establishment.ts";
-import { languages } from "../../words/index.ts";
+import { allLanguages } from "../../words/index.ts";
 
 export { settingsCommand } from "./cli/settings.ts";
 
@@ -21,7 +21,7 @@ export const establishmentCommand = command("establishment [name]", {
     "public-address": text("cli.option.public-address").bare(),
     kind: choice(placeKinds, "cli.option.place-kind"),
     vocabulary: choice(placeKinds, "cli.option.vocabulary"),
-    languages: text("cli.option.languages").parse((typed) => parseList(typed, languages)),
+    languages: text("cli.option.languages").parse((typed) => parseList(typed, allLanguages)),
     tabs: text("cli.option.tabs")
       .bare()
       .parse((typed) => parseList(typed, tabTopics)),
@@ -72,7 +72,7 @@ const describePlace = (say: Say, place: EstablishmentView): string[] => [
     kind: say(`place.kind.${place.kind}`),
     people: say(`place.people.${place.vocabulary}`),
   }),
-  say("place.languages.list", { languages: (place.languages ?? languages).join(", ") }),
+  say("place.languages.list", { languages: (place.languages ?? allLanguages).join(", ") }),
   ...(place.publicAddress ? [place.publicAddress] : []),
 ];
 

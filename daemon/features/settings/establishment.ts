@@ -5,7 +5,7 @@ import { isWalkIn, placePresets } from "../../domain/boxes/place-kind.ts";
 import { defined } from "../../domain/defined.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { changeSettings } from "../../http/change-settings.ts";
-import type { Language } from "../../words/index.ts";
+import { type Language, toFullLanguage } from "../../words/index.ts";
 import { listOfferedLanguages } from "../../words/offered-languages.ts";
 import { buildCalendarView, toCalendarRequest } from "./calendar.ts";
 import { buildLogo } from "./logo.ts";
@@ -56,7 +56,7 @@ export async function changeEstablishment(
     changeSettings(context, { values: { [setting]: text }, by: by.name }, language);
 
   const formerDefault = config.language;
-  const [newDefault = formerDefault] = described.languages ?? [];
+  const newDefault = toFullLanguage(described.languages?.[0] ?? formerDefault);
   const refused = newDefault === formerDefault ? undefined : await set("language", newDefault);
   if (refused) return refused;
   const saved = await accounting.execute({

@@ -6,7 +6,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { mayUseRoute } from "../../http/caller-authentication.ts";
 import { type BrowserRequest, createBrowser, identifyByCookie } from "../../http/cookies-and-csrf.ts";
 import { limitBodyTime } from "../../http/server.ts";
-import { languageOf, say } from "../../words/index.ts";
+import { say } from "../../words/index.ts";
 import { publicOrigin } from "../network/index.ts";
 import type { EndedSessions } from "./providers/protocol.ts";
 import { recordRefusedAnswer } from "./providers/refused-answers.ts";
@@ -17,6 +17,7 @@ import { type ReceivedAnswer, serviceProviderUrls } from "./providers/single-sig
 import type { SignInPurpose } from "./providers/state.ts";
 import type { SignInContext } from "./service.ts";
 import { needsNewAuthentication, rememberSignOut } from "./signed-out-browsers.ts";
+import { chooseRequestLanguage } from "../../words/offered-languages.ts";
 
 /**
  * Checks whether a request carries a sign-in service's response or sign-out message. These are the only
@@ -173,7 +174,10 @@ async function handleServiceSignOut(
   // Providers load this address in a frame. Its answer has nothing to click.
   reply.header("content-security-policy", "default-src 'none'").removeHeader("x-frame-options");
   if (ended && isRefusal(ended)) {
-    const sentence = say(languageOf(request.headers["accept-language"]), "services.sign-out.unproven");
+    const sentence = say(
+      chooseRequestLanguage(context, request.headers["accept-language"]),
+      "services.sign-out.unproven",
+    );
     return reply.code(400).type("text/plain; charset=utf-8").send(sentence);
   }
   if (ended?.answered)

@@ -1,13 +1,14 @@
-// Keeps a terminal's two-line displays up to date with its screen, in the site's language.
+// Keeps a terminal's two-line displays up to date with its screen, in the language of who is signed in.
 import type { Config } from "../../../config/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { RunningTerminals } from "./running-terminals.ts";
+import { chooseLanguage } from "../../words/offered-languages.ts";
 
 interface DisplayParts {
   readonly config: Pick<Config, "language">;
-  readonly accounting: Pick<Accounting, "follow">;
-  readonly running: Pick<RunningTerminals, "screen" | "follow">;
+  readonly accounting: Pick<Accounting, "follow" | "query">;
+  readonly running: Pick<RunningTerminals, "screen" | "follow" | "handle">;
 }
 
 type Show = (lines: readonly [string, string]) => void;
@@ -22,7 +23,11 @@ export function followLines(
   show: Show,
 ): () => void {
   let stop: (() => void) | undefined;
-  const draw = (): void => show(running.screen(terminal, config.language)?.twoLines ?? ["", ""]);
+  const draw = (): void => {
+    const id = running.handle(terminal)?.signedIn();
+    const language = chooseLanguage({ config, accounting }, id && accounting.query({ name: "user", id }));
+    show(running.screen(terminal, language)?.twoLines ?? ["", ""]);
+  };
   const subscribe = (): void => {
     stop?.();
     stop = running.follow(terminal, draw);

@@ -66,11 +66,11 @@ test("French puts a no-break space before its double punctuation, so that a line
   );
 });
 
-test("the user's first supported language is chosen, with French as the fallback", () => {
+test("the user's first supported language is chosen, with English as the fallback", () => {
   assert.equal(languageOf("en-US,en;q=0.9"), "en");
   assert.equal(languageOf("de-DE, EN_gb, fr"), "en");
   assert.equal(languageOf("fr-ca"), "fr");
-  assert.equal(languageOf("de, nl"), "fr");
+  assert.equal(languageOf("de, nl"), "en");
   assert.equal(languageOf(undefined), "fr");
 });
 

@@ -13,7 +13,6 @@ import {
   LanguageFields,
   listLanguages,
   type LocaleValues,
-  nameOtherLanguages,
   RegionFields,
   saveLocale,
   toLocaleValues,
@@ -27,9 +26,11 @@ export function LanguagesCard({ saved }: { readonly saved: EstablishmentView }) 
   const { data: place, error } = useQuery(placeQuery);
   if (!place) return error ? <ProblemNotice error={error} /> : <Skeleton h={140} />;
   const values = toLocaleValues(place, saved.languages);
-  const others = values.offersOthers
-    ? say("place.languages.where", { languages: nameOtherLanguages(values.language) })
-    : say("place.languages.none");
+  const [firstName, ...otherNames] = listLanguages(values).map((each) => languageNames[each]);
+  const others =
+    otherNames.length > 0
+      ? say("place.languages.where", { languages: otherNames.join(", ") })
+      : say("place.languages.none");
   const editLanguages = (close: () => void) => (
     <FactForm initialValues={values} save={saveLanguages} close={close}>
       {(form) => <LanguageFields form={form} />}
@@ -43,11 +44,7 @@ export function LanguagesCard({ saved }: { readonly saved: EstablishmentView }) 
   return (
     <Section title={say("first-run.locale")}>
       <Facts>
-        <EditableFact
-          name={say("place.languages.first")}
-          value={languageNames[values.language]}
-          edit={editLanguages}
-        />
+        <EditableFact name={say("place.languages.first")} value={firstName} edit={editLanguages} />
         <EditableFact name={say("place.languages.others")} value={others} edit={editLanguages} />
         <EditableFact
           name={say("place.region")}

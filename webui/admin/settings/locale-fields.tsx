@@ -1,42 +1,38 @@
 // Fields for a place's languages, currency and time zone, in the settings and in the first run.
+import { Checkbox, Group } from "@mantine/core";
 import { useMemo } from "react";
 import type { LocaleView } from "../../../daemon/features/settings/routes/place.ts";
 import { formatTime } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
-import { CheckboxField } from "../../shared/choices.tsx";
 import type { Fields } from "../../shared/fields.ts";
-import { languageNames } from "../../shared/language-names.ts";
+import { toLanguageOption } from "../../shared/language-names.ts";
 import { SelectField } from "../../shared/select-field.tsx";
-import { type Language, languages, useWords } from "../../shared/words.tsx";
+import { type Language, useWords } from "../../shared/words.tsx";
 import { waitForRestart } from "../parts/wait-for-restart.ts";
+import { toFullLanguage, allLanguages } from "../../../daemon/words/index.ts";
 
 export type LocaleValues = {
   readonly language: Language;
-  readonly offersOthers: boolean;
+  readonly offered: readonly Language[];
   readonly currency: string;
   readonly zone: string;
 };
 
 export const toLocaleValues = (
   { language, currency, zone }: LocaleView,
-  offered: readonly Language[] = languages,
-): LocaleValues => ({ language, currency, zone, offersOthers: offered.length > 1 });
+  chosen: readonly Language[] | undefined,
+): LocaleValues => ({ language: chosen?.[0] ?? language, currency, zone, offered: chosen ?? allLanguages });
 
-const listOthers = (language: Language): Language[] => languages.filter((each) => each !== language);
-export const nameOtherLanguages = (language: Language): string =>
-  listOthers(language)
-    .map((each) => languageNames[each])
-    .join(", ");
-export const listLanguages = ({ language, offersOthers }: LocaleValues): Language[] => [
-  language,
-  ...(offersOthers ? listOthers(language) : []),
+export const listLanguages = ({ language, offered }: LocaleValues): Language[] => [
+  ...new Set([language, ...offered]),
 ];
 
 /** Saves the default language, the currency and the time zone, and waits if the box restarts for them. */
 export async function saveLocale(
   place: LocaleView,
-  { language, currency, zone }: LocaleValues,
+  { language: first, currency, zone }: LocaleValues,
 ): Promise<void> {
+  const language = toFullLanguage(first);
   if (language === place.language && currency === place.currency && zone === place.zone) return;
   const { restarts } = await callApi("PUT /api/v1/place", { body: { language, currency, zone } });
   if (restarts) await waitForRestart();
@@ -48,13 +44,23 @@ export function LanguageFields({ form }: { readonly form: Fields<LocaleValues> }
     <>
       <SelectField
         label={say("first-run.language")}
-        data={languages.map((value) => ({ value, label: languageNames[value] }))}
+        data={allLanguages.map(toLanguageOption)}
         {...form.bind("language")}
       />
-      <CheckboxField
-        label={say("place.languages.offer", { languages: nameOtherLanguages(form.values.language) })}
-        {...form.bind("offersOthers")}
-      />
+      <Checkbox.Group
+        label={say("place.languages.others")}
+        description={say("place.languages.partial")}
+        value={[...form.values.offered]}
+        onChange={form.bind("offered").change}
+      >
+        <Group mt="xs">
+          {allLanguages
+            .filter((each) => each !== form.values.language)
+            .map((each) => (
+              <Checkbox key={each} {...toLanguageOption(each)} />
+            ))}
+        </Group>
+      </Checkbox.Group>
     </>
   );
 }

@@ -1,6 +1,6 @@
 // Generates the manual's reference of settings from their schema and the console's words.
 import { formatSettingValue, type Setting, settings } from "../../../config/index.ts";
-import type { Language } from "../../../daemon/words/index.ts";
+import { type Language, toFullLanguage } from "../../../daemon/words/index.ts";
 import { settingText, settingValueText } from "../../../daemon/words/settings.ts";
 
 const heads = {
@@ -16,7 +16,7 @@ export function settingsReference(language: Language): string {
     return [
       `### ${title} <a id="settings-${id.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`).replaceAll(".", "-")}"></a>`,
       "",
-      heads[language],
+      heads[toFullLanguage(language)],
       ...all.map((one) => row(one, language)),
     ];
   });

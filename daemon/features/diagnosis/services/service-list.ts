@@ -11,6 +11,7 @@ import { entries, findCurrentTest, hashSetup } from "./service-table.ts";
 import { fail } from "./service-entry.ts";
 import { classifyConnectionError } from "../../../domain/boxes/connection-failure.ts";
 import { describeConnectionFailure } from "../../../words/connection-failure.ts";
+import { toFullLanguage } from "../../../words/index.ts";
 
 export const listUnusedServices = (context: DiagnosisContext): ServiceName[] =>
   serviceNames.filter((name) => !entries[name].isOn(context));
@@ -71,7 +72,7 @@ async function buildServiceView(
         code: finding.code,
         sentence: finding.sentence,
       },
-      test: test && { at: test.at, passed: test.passed, sentence: test.sentences[language] },
+      test: test && { at: test.at, passed: test.passed, sentence: test.sentences[toFullLanguage(language)] },
     }),
   };
 }

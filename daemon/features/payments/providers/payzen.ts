@@ -19,6 +19,7 @@ import {
   UnreadableResponse,
 } from "../provider-interface.ts";
 import { payzenCurrencies, payzenDecimals, readNotifiedPayment, readTransactions } from "./payzen-reports.ts";
+import { toFullLanguage } from "../../../words/index.ts";
 
 const defaultBaseUrl = "https://api.payzen.eu";
 /** The error code for an order that has no transaction yet, or no longer has one. */
@@ -153,7 +154,7 @@ export const payzen: PaymentProvider = {
       expirationDate: dateOf(until)
         .toISOString()
         .replace(/\.\d+Z$/, "+00:00"),
-      locale: locales[language],
+      locale: locales[toFullLanguage(language)],
       returnUrl: back,
       cancelUrl: `${back}?canceled=1`,
       ...(email === undefined ? {} : { customer: { email } }),

@@ -25,6 +25,7 @@ import {
   stripeMinAmount,
   stripeStep,
 } from "./stripe-reports.ts";
+import { toFullLanguage } from "../../../words/index.ts";
 
 const defaultBaseUrl = "https://api.stripe.com";
 /** Pinned, because otherwise each account responds in the API version that was current when it was opened. */
@@ -112,7 +113,8 @@ function createSession(
     // Disabled, because a price converted to the payer's currency would be reported as a different amount.
     "adaptive_pricing[enabled]": "false",
     expires_at: String(Math.floor(until / 1000)),
-    locale: language,
+    // Stripe refuses a language that it lacks. With "auto" it follows the browser.
+    locale: language === toFullLanguage(language) ? language : "auto",
     success_url: back,
     cancel_url: `${back}?canceled=1`,
     ...defined({ customer_email: email }),

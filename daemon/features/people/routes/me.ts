@@ -6,6 +6,7 @@ import { digits, done, moneyOut, newPassword, purseStanding, time } from "../../
 import { creditParts } from "../../credit/routes.ts";
 import { fieldInputs, fieldViews } from "./person-fields.ts";
 import { credentialKinds } from "../../../domain/people/user.ts";
+import { allLanguages } from "../../../words/index.ts";
 
 const browserView = z
   .object({
@@ -98,7 +99,7 @@ export const myRoutes = defineRoutes("me", {
       release: z.enum(["default", "manual", "automatic"]).exactOptional(),
       titlesHidden: z.boolean().exactOptional(),
       moreTime: z.boolean().exactOptional(),
-      language: z.enum(["fr", "en"]).exactOptional(),
+      language: z.enum(allLanguages).exactOptional(),
       ...fieldInputs(ownFields),
     }),
     answer: meView,

@@ -3,18 +3,18 @@ import type { Core } from "../../../core.ts";
 import { presetAccounts, type SavedBookkeeping } from "../../../domain/money/bookkeeping.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
-import type { Language } from "../../../words/index.ts";
+import { type Language, type FullLanguage, toFullLanguage } from "../../../words/index.ts";
 import type { BookkeepingChange, BookkeepingView } from "../routes/bookkeeping.ts";
 
 const presets = { french: presetAccounts("french"), general: presetAccounts("general") };
 
-const proposals: Readonly<Record<Language, SavedBookkeeping>> = {
+const proposals: Readonly<Record<FullLanguage, SavedBookkeeping>> = {
   fr: { journalCode: "IMP", language: "fr", firstMonth: 1, siren: "", accounts: presets.french, version: 0 },
   en: { journalCode: "PRT", language: "en", firstMonth: 1, siren: "", accounts: presets.general, version: 0 },
 };
 
 const readSettings = ({ accounting }: Core, language: Language): SavedBookkeeping =>
-  accounting.query({ name: "bookkeeping" }) ?? proposals[language];
+  accounting.query({ name: "bookkeeping" }) ?? proposals[toFullLanguage(language)];
 
 export const showBookkeeping = (core: Core, language: Language): BookkeepingView => ({
   ...readSettings(core, language),

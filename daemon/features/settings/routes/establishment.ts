@@ -4,7 +4,7 @@ import { maxEstablishmentNameLength, maxLogoUploadBytes } from "../../../domain/
 import { placeKinds, tabTopics } from "../../../domain/boxes/place-kind.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { version } from "../../../http/schemas/shapes.ts";
-import { languages } from "../../../words/index.ts";
+import { allLanguages } from "../../../words/index.ts";
 import { placeNetworks } from "../../network/routes.ts";
 import { calendarChange, calendarView } from "./calendar.ts";
 
@@ -19,7 +19,7 @@ const line = z
   .max(maxEstablishmentNameLength);
 
 /** The first is the default. */
-const offeredLanguages = z.array(z.enum(languages)).min(1).max(languages.length);
+const offeredLanguages = z.array(z.enum(allLanguages)).min(1).max(allLanguages.length);
 
 const establishmentView = z
   .object({

@@ -81,7 +81,8 @@ export const placeKinds = {
   "place.sites.none": "One location. Add a site for each branch.",
   "place.languages.first": "Default",
   "place.languages.others": "Also offered",
-  "place.languages.offer": "Also offer: {languages}",
+  "place.languages.partial":
+    "An AI model translated all but French and English. The console has only these two.",
   "place.languages.where": "{languages}, on terminals and phones",
   "place.languages.none": "No other language",
   "place.region": "Region",

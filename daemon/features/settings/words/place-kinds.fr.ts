@@ -83,7 +83,8 @@ export const placeKinds: Translation<typeof english> = {
   "place.sites.none": "Un seul lieu. Ajoutez un site pour chaque annexe.",
   "place.languages.first": "Par défaut",
   "place.languages.others": "Au choix",
-  "place.languages.offer": "Proposer aussi : {languages}",
+  "place.languages.partial":
+    "La console existe en français et en anglais. Les autres langues sont traduites par une IA.",
   "place.languages.where": "{languages}, sur les terminaux et les téléphones",
   "place.languages.none": "Aucune autre langue",
   "place.region": "Région",

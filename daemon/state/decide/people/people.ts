@@ -27,6 +27,7 @@ import { endGrantsOf } from "../money/grant-booking.ts";
 import { endJob } from "../jobs/job-ending.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { findOpenUser } from "../users.ts";
+import { withStorableLanguage } from "./stored-language.ts";
 
 export interface PeopleCommands {
   /** Creates the first administrator. Refused once there is one. */
@@ -210,7 +211,7 @@ function changeUser(command: Command<"change-user">, view: View): User | Refusal
     },
     alwaysStoredFields,
   );
-  const user = setLogins(view, before, withoutEmptyScope(changed));
+  const user = setLogins(view, before, withStorableLanguage(view, withoutEmptyScope(changed)));
   const inDebt = applyCreditLimit(view, before, user);
   if (inDebt) return inDebt;
   view.put(keys.user(user.id), user);

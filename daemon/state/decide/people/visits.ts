@@ -14,6 +14,7 @@ import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { addCard } from "../access/credentials.ts";
 import { findOpenUser } from "../users.ts";
+import { withStorableLanguage } from "./stored-language.ts";
 
 export interface VisitCommands {
   /**
@@ -62,7 +63,7 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     return refuse("already-exists", { kind: "user", name: login });
   const minDigits = visitDigits(visits + 1);
   if (view.get(keys.code(index)) || digits < minDigits) return refuse("code-refused", { digits: minDigits });
-  const user: User = {
+  const user = withStorableLanguage(view, {
     id,
     realm: "local",
     login,
@@ -77,7 +78,7 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     endsAt: view.at + visitMs,
     ...defined({ groups: group === undefined ? undefined : [group] }),
     ...(command.offered && hasLevel(view, offeredPagesFrom) ? { visitOffered: true } : {}),
-  };
+  });
   view.put(keys.user(id), user);
   view.put(keys.login("local", login), id);
   view.put(keys.code(index), { user: id, digits });

@@ -1,0 +1,12 @@
+// Decides whether a person's language can be stored yet.
+import { hasLevel, furtherLanguagesFrom } from "../../feature-levels.ts";
+import type { View } from "../../view.ts";
+import type { User } from "../../../domain/people/user.ts";
+
+/** Leaves out a language that an older box would take for French. The person's browser still has it. */
+export function withStorableLanguage(view: View, user: User): User {
+  const { language = "en", ...withoutLanguage } = user;
+  return language === "fr" || language === "en" || hasLevel(view, furtherLanguagesFrom)
+    ? user
+    : withoutLanguage;
+}

@@ -1,0 +1,47 @@
+// Finds the keys of the texts that the public reads: at a terminal, on the visitor's pages and in the portal.
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { en } from "../../../daemon/words/en.ts";
+import { findCatalogueKeys, readAppSources } from "../../../webui/catalogue-parts.ts";
+
+const root = join(import.meta.dirname, "../../..");
+
+/** The files of the daemon that write to the public. */
+const daemonSources = [
+  "daemon/terminals/*.ts",
+  "daemon/http/error-responses.ts",
+  "daemon/features/credit/credit-breakdown-view.ts",
+  "daemon/features/jobs/{color-elsewhere,mail-answer}.ts",
+  "daemon/features/people/{registration,visits}.ts",
+  "daemon/features/scans/scan-deliveries.ts",
+  "daemon/features/tills/*receipt*.ts",
+  "daemon/features/vouchers/vouchers-pdf.ts",
+];
+
+/** The texts around a message that is mailed. */
+const mailFrames = /^mail\.(message|card-added|budget-low|approval)\./;
+
+/** Those files build some keys from a prefix, under which there are also texts that only operators read. */
+const forOperators = [
+  /^connection\./,
+  /^printer\.(?!(idle|processing|stopped|unreachable|unknown)$)/,
+  /^right\.(?!(print|print-color|copy|copy-color|scan-\w+|i?fax)$)/,
+  /^thing\.(?!(activity|visit|account|card|code|document|job|printer|budget|queue|receipt|user|payment|order|scan)$)/,
+  /^field\.(?!(resume-\w+|options|paperType|until|to|purse|address|amount|card|code|file|job|login|name|number|pages|password|pin|printer|reason|size|recipients)$)/,
+  /^detail\.(?!(self|delegation-end|past|finishes-conflict|uncollated-bound|only-offered|yourself|login|name|too-(short|long|small|big|few|many)|positive|most-money|card|digits|missing|whole-number|options|characters|other|page-list)$|scan-|folder-|cloud-|recipient-|mail-(off|missing|large|failed)|fax-|right-)/,
+  /^refused\.(update|network|time|till|receipt|backup|restore|month|cluster|join|journal|etcd|recovery|setup|settings?|logo|nesting|panel|run|public|group|slips|test-page|approval)-/,
+  /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(rule|waiting|voucher|above|groups|unlimited|purses|scans))/,
+  /^refused\.(currency-fixed|budget-in-use|charge-not-movable|accounts-not-set|not-a-fec|not-in-suspense|payment-(not-held|findings)|jobs-wait-here|shuts-you-out|still-in-use|too-large-to-store|right-is-never|already-claimed|slip-needs-mail|upgrade-under-way\.full)/,
+];
+
+export function listPublicKeys(): string[] {
+  const sources = [
+    ...readAppSources("portal"),
+    ...readAppSources("kiosk"),
+    ...globSync(daemonSources, { cwd: root }).map((file) => readFileSync(join(root, file), "utf8")),
+  ];
+  const named = new Set(sources.flatMap(findCatalogueKeys));
+  return Object.keys(en)
+    .filter((key) => named.has(key.replace(/@\w+$/, "")) || mailFrames.test(key))
+    .filter((key) => !forOperators.some((pattern) => pattern.test(key)));
+}
