@@ -450,7 +450,12 @@ export class BoxAccounting implements Accounting {
       else if (key.startsWith("/q/message/"))
         this.#notify({ kind: "message", revision, user: key.slice("/q/message/".length) as UserId });
       else if (key.startsWith("/q/box/")) this.#notify({ kind: "boxes", revision });
-      else if (key === keys.config || key === keys.meta || key.startsWith("/q/erased/"))
+      else if (
+        key === keys.config ||
+        key === keys.meta ||
+        key === keys.establishment ||
+        key.startsWith("/q/erased/")
+      )
         this.#notify({ kind: "config", revision });
       else if (value !== undefined || key.startsWith("/q/user/")) this.#people.changed(key);
     }

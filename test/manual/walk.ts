@@ -2,7 +2,7 @@
 // that takes or compares the screenshot.
 import type { Page } from "playwright-core";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { type Language, languages, toFullLanguage } from "../../daemon/words/index.ts";
+import { type FullLanguage, languages } from "../../daemon/words/index.ts";
 import { newDirectory, removeDirectory, startBoxProcess, until } from "../e2e/box-process.ts";
 import { type CleanupContext, openBrowser, openWindow, type WindowOptions } from "../e2e/browser.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
@@ -12,7 +12,7 @@ import { createTranslator, type PageView, type Shot, type Viewer } from "./shot.
 
 export interface TakenPicture {
   readonly shot: Shot;
-  readonly language: Language;
+  readonly language: FullLanguage;
   readonly page: Page;
   /** Resolves when the page has stopped changing. */
   settled(): Promise<void>;
@@ -42,7 +42,7 @@ export async function visitShots(
   const [browser, school] = await Promise.all([openBrowser(t), openSchool(t)]);
   const windows = new Map<string, PageView>();
   const wrong: string[] = [];
-  const windowOf = async (viewer: Viewer, language: Language): Promise<PageView> => {
+  const windowOf = async (viewer: Viewer, language: FullLanguage): Promise<PageView> => {
     const key = `${viewer} ${language}`;
     const known = windows.get(key);
     if (known) return known;
@@ -58,7 +58,7 @@ export async function visitShots(
     windows.set(key, seen);
     return seen;
   };
-  const look = async (shot: Shot, language: Language): Promise<void> => {
+  const look = async (shot: Shot, language: FullLanguage): Promise<void> => {
     const seen = await windowOf(shot.as, language);
     if (shot.at !== undefined) await navigate(seen.page, shot.at);
     await shot.see(seen);
@@ -98,7 +98,7 @@ async function openStartPage(
     if (viewer === "nobody") return;
     await page
       .getByLabel(say("sign-in.login"))
-      .fill(viewer === "administrator" ? administratorLogins[toFullLanguage(language)] : viewer);
+      .fill(viewer === "administrator" ? administratorLogins[language] : viewer);
     await page.getByLabel(say("sign-in.password"), { exact: true }).fill(password);
     await page.getByRole("button", { name: say("sign-in.enter") }).click();
     await page.getByRole("navigation").first().waitFor();

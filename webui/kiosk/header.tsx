@@ -2,7 +2,6 @@
 // language switch, which applies only to the current session.
 import { IconArrowBackUp, IconCoins, IconFlask } from "@tabler/icons-react";
 import { callApi } from "../shared/api.ts";
-import { languageNames } from "../shared/language-names.ts";
 import { TouchButton } from "./controls.tsx";
 import { EstablishmentLogo } from "./establishment.tsx";
 import head from "./head.module.css";
@@ -11,6 +10,7 @@ import { PrinterStates } from "./printers.tsx";
 import type { KioskScreen, KioskView } from "./screens.ts";
 import type { SimulationState } from "./simulation.tsx";
 import { sanitizeText, useWording } from "./wording.ts";
+import { LanguageButtons } from "./language-buttons.tsx";
 
 export function KioskHeader({
   screen,
@@ -150,17 +150,4 @@ function TerminalSummary({ view }: { readonly view: KioskView }) {
       </div>
     </>
   );
-}
-
-/** Switches the language for this session only. The default returns for the next user. */
-function LanguageButtons() {
-  const { language, offered, lend } = useWording();
-  return offered
-    .filter((each) => each !== language)
-    .map((each) => (
-      <TouchButton key={each} className={head.tool} lang={each} onClick={() => lend(each)}>
-        <span className={head.whole}>{languageNames[each]}</span>
-        <span className={head.short}>{each.toUpperCase()}</span>
-      </TouchButton>
-    ));
 }

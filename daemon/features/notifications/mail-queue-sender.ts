@@ -227,6 +227,6 @@ export function findIncidentRecipients(
   for (const user of people.filter(({ scope }) =>
     maySeePrinter({ sites: [], departments: [], ...scope }, printer),
   ))
-    found.set(user.email.toLowerCase(), chooseLanguage(context, user));
+    found.set(user.email.toLowerCase(), toFullLanguage(chooseLanguage(context, user)));
   return [...found].map(([to, language]) => ({ to, language }));
 }

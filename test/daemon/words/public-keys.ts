@@ -24,6 +24,7 @@ const mailFrames = /^mail\.(message|card-added|budget-low|approval)\./;
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [
   /^connection\./,
+  /^approval\.(?!approve$)/,
   /^printer\.(?!(idle|processing|stopped|unreachable|unknown)$)/,
   /^right\.(?!(print|print-color|copy|copy-color|scan-\w+|i?fax)$)/,
   /^thing\.(?!(activity|visit|account|card|code|document|job|printer|budget|queue|receipt|user|payment|order|scan)$)/,

@@ -19,6 +19,7 @@ import classes from "./step.module.css";
 import { HelpLink } from "../../shared/help.tsx";
 import { Mark } from "../../shared/establishment-mark.tsx";
 import { NewRecoveryCode } from "../sign-in/recovery-code.tsx";
+import { toFullLanguage } from "../../../daemon/words/index.ts";
 
 /** Query for whether this box still needs its first administrator. */
 export const setupQuery = apiQuery("GET /api/v1/setup", { staleTime: Number.POSITIVE_INFINITY });
@@ -87,7 +88,8 @@ function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => v
   const client = useQueryClient();
   const form = useFields({ code: readCodeFromUrl(), name: "", login: "", password: "" });
   const setUp = useMutation({
-    mutationFn: () => callApi("POST /api/v1/setup", { body: { ...form.values, language } }),
+    mutationFn: () =>
+      callApi("POST /api/v1/setup", { body: { ...form.values, language: toFullLanguage(language) } }),
     onSuccess: async ({ recoveryCode: code, ...session }) => {
       setCsrfToken(session.csrf);
       client.setQueryData(sessionQuery.queryKey, session);

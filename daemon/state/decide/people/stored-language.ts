@@ -1,6 +1,6 @@
 // Decides whether a person's language can be stored yet.
 import { hasLevel, furtherLanguagesFrom } from "../../feature-levels.ts";
-import type { View } from "../../view.ts";
+import type { View } from "../../transaction-view.ts";
 import type { User } from "../../../domain/people/user.ts";
 
 /** Leaves out a language that an older box would take for French. The person's browser still has it. */
