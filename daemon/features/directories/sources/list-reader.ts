@@ -8,7 +8,6 @@ import { parseAmountCell, parseYesNoCell } from "../../../runtime/sheets/cells.t
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import { cellsOfField, listDamagedCells, withoutFields } from "../../../runtime/sheets/table.ts";
 import { findUnused } from "../../../runtime/sheets/unused.ts";
-import { tellsWho } from "../../lists/columns.ts";
 import {
   hasField,
   type ImportedList,
@@ -18,6 +17,7 @@ import {
   readListSheet,
   type RefusedRow,
   validateRowShape,
+  tellsWho,
 } from "../../lists/index.ts";
 import type { KnownUsers } from "./known-users.ts";
 import type { ReadEnd, ReadPage } from "./ldap-reader.ts";
