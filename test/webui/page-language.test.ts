@@ -8,6 +8,9 @@ test("the portal follows the reader among the place's languages, and else is in 
   assert.equal(choosePageLanguage({ ...portal, ofPlace: ["en", "fr"], ofBrowser: "fr-CA" }), "fr");
   assert.equal(choosePageLanguage({ ...portal, ofPlace: ["en", "fr"], ofBrowser: "de" }), "en");
   assert.equal(choosePageLanguage({ ...portal, ofPlace: ["en"], ofBrowser: "fr", saved: "fr" }), "en");
+  assert.equal(choosePageLanguage({ ...portal, ofPlace: ["fr", "de"], ofBrowser: "es-ES,de,fr" }), "de");
+  assert.equal(choosePageLanguage({ ...portal, ofPlace: ["fr", "de"], ofBrowser: "es-ES" }), "en");
+  assert.equal(choosePageLanguage({ ...portal, ofPlace: ["de", "fr"], ofBrowser: "" }), "de");
 });
 
 test("the console always has French and English, and the kiosk ignores a choice saved in its browser", () => {

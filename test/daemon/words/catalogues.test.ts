@@ -6,16 +6,13 @@ import { en, type Key } from "../../../daemon/words/en.ts";
 import { fr } from "../../../daemon/words/fr.ts";
 import { fill, languageOf, say } from "../../../daemon/words/say.ts";
 import type { Text } from "../../../daemon/words/shape.ts";
+import { namePlaceholders } from "./language-check.ts";
 
 const keys = Object.keys(en) as Key[];
 const english: Readonly<Record<Key, Text>> = en;
 const french: Readonly<Record<Key, Text>> = fr;
 
 const forms = (text: Text): string[] => (typeof text === "string" ? [text] : [text.one, text.other]);
-const placeholdersOf = (text: string): string[] =>
-  [...text.matchAll(/\{(\w+)\}/g)].map((match) => match[1] ?? "").sort();
-/** Returns the placeholders of all forms together, because a singular may omit its count: "one job". */
-const allPlaceholdersOf = (text: Text): string[] => [...new Set(forms(text).flatMap(placeholdersOf))].sort();
 
 test("the French and English message catalogues have the same keys", () => {
   assert.deepEqual(Object.keys(fr).sort(), Object.keys(en).sort());
@@ -25,7 +22,7 @@ test("the French and English message catalogues have the same keys", () => {
 test("every message has the same placeholders and plural forms in both languages", () => {
   for (const key of keys) {
     assert.equal(typeof french[key], typeof english[key], `${key} is plural in one language only`);
-    assert.deepEqual(allPlaceholdersOf(french[key]), allPlaceholdersOf(english[key]), key);
+    assert.deepEqual(namePlaceholders(french[key]), namePlaceholders(english[key]), key);
   }
 });
 

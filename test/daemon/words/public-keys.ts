@@ -23,7 +23,7 @@ const mailFrames = /^mail\.(message|card-added|budget-low|approval)\./;
 
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [
-  /^connection\./,
+  /^(connection|step|trial|rule\.do)\./,
   /^reason\.(calibration-|snmp-|test-page-|printer-needs-driver)/,
   /^approval\.(?!approve$)/,
   /^printer\.(?!(idle|processing|stopped|unreachable|unknown)$)/,

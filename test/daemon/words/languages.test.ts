@@ -1,0 +1,80 @@
+// Tests the languages that are one file each, and which language a reader gets.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { defined } from "../../../daemon/domain/defined.ts";
+import { money } from "../../../daemon/domain/money/money.ts";
+import { formatAmount, formatDay, formatMoney } from "../../../daemon/words/format.ts";
+import { allLanguages, languages, say, sayAt } from "../../../daemon/words/index.ts";
+import { languageFileTags, readLanguageFile } from "../../../daemon/words/language-files.ts";
+import {
+  chooseLanguage,
+  chooseRequestLanguage,
+  type Place,
+} from "../../../daemon/words/offered-languages.ts";
+import { listMistakes } from "./language-check.ts";
+
+const placeWith = (language: string, offered?: readonly string[]): Place => ({
+  config: { language },
+  accounting: { query: () => defined({ languages: offered }) },
+});
+
+test("each language has one file, with keys and placeholders of the English catalogue", () => {
+  assert.equal(allLanguages.length, languages.length + languageFileTags.length);
+  for (const tag of languageFileTags) {
+    assert.deepEqual(Intl.PluralRules.supportedLocalesOf(tag), [tag]);
+    assert.deepEqual({ [tag]: listMistakes(tag, readLanguageFile(tag)) }, { [tag]: [] });
+  }
+});
+
+test("an unknown key, a wrong placeholder and a plural form that the language lacks are named", () => {
+  const pages = { "offer.left.pages": { one: "{n} strona", few: "{n} strony", other: "{n} stron" } };
+  assert.deepEqual(listMistakes("pl", pages), []);
+  assert.deepEqual(listMistakes("de", { ...pages, gone: "Weg", "pay.add": "{Betrag} aufladen" }), [
+    'offer.left.pages: the forms can be one, other, and "other" is required',
+    "gone: English has no such key",
+    "pay.add: the placeholders must be {amount}",
+  ]);
+});
+
+test("what a language lacks comes in English", () => {
+  assert.equal(say("es", "page.close"), "Cerrar");
+  assert.equal(say("es", "first-run.locale"), say("en", "first-run.locale"));
+  assert.equal(sayAt("school", "de", "budget.each.year"), "pro Schuljahr");
+  assert.equal(sayAt("school", "de", "till.title"), say("en", "till.title@school"));
+});
+
+test("plurals, numbers, money and dates follow the file's tag", () => {
+  assert.equal(say("de", "offer.left.pages", { n: 1 }), "1 Seite");
+  assert.equal(say("it", "offer.left.pages", { n: 1_000_000 }), "1.000.000 pagine");
+  assert.equal(say("pt", "offer.left.pages", { n: 0 }), "0 páginas", "as in Portugal, unlike Brazil");
+  assert.equal(formatMoney("pt", money(1_500), "EUR"), "0,15\u00a0€");
+  assert.equal(formatAmount("es", 50_000), "5,00");
+  assert.equal(formatDay("de", 0, "UTC"), "1. Januar 1970");
+});
+
+test("a browser gets the first of its languages that the place has, else English", () => {
+  const place = placeWith("fr", ["fr", "es", "de"]);
+  for (const [header, language] of [
+    ["es-MX,es;q=0.9,en;q=0.8", "es"],
+    ["it, DE-ch, es", "de"],
+    ["fr;q=0.2, de; Q=0.7, es;q=0.5", "de"],
+    ["es;q=0, de;q=0.1", "de"],
+    ["es;q=much, de", "de"],
+    ["it-IT,it;q=0.9", "en"],
+  ])
+    assert.equal(chooseRequestLanguage(place, header), language, header);
+  assert.equal(chooseRequestLanguage(placeWith("fr"), "pt-BR"), "pt");
+  assert.equal(chooseRequestLanguage(placeWith("en", ["en"]), "fr"), "fr", "the console keeps French");
+});
+
+test("only a browser that asks for no language gets the place's own", () => {
+  for (const header of [undefined, "", "*"]) {
+    assert.equal(chooseRequestLanguage(placeWith("fr"), header), "fr");
+    assert.equal(chooseRequestLanguage(placeWith("en", ["it", "en"]), header), "it");
+  }
+});
+
+test("a stored language whose file this box lacks is passed over", () => {
+  assert.equal(chooseLanguage(placeWith("en", ["xx", "de"]), { language: "xx" }), "de");
+  assert.equal(chooseLanguage(placeWith("en"), { language: "xx" }), "en");
+});
