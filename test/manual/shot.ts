@@ -1,6 +1,6 @@
 // Types that define a screenshot of the manual: its viewer, its address, and the steps before it is taken.
 import type { Page } from "playwright-core";
-import { fill, type Key, type Language, isKey } from "../../daemon/words/index.ts";
+import { fill, type Key, type FullLanguage, isKey } from "../../daemon/words/index.ts";
 import type { School } from "./school.ts";
 
 /**
@@ -16,7 +16,7 @@ export interface PageView {
    * `values`.
    */
   readonly say: (key: Key, values?: Readonly<Record<string, string | number>>) => string;
-  readonly language: Language;
+  readonly language: FullLanguage;
 }
 
 export interface Shot {
@@ -39,7 +39,7 @@ export interface Shot {
 
 /** The manual shows a school. */
 export const createTranslator =
-  (language: Language): PageView["say"] =>
+  (language: FullLanguage): PageView["say"] =>
   (key, values = {}) => {
     const variant = `${key}@school`;
     return fill(language, isKey(variant) ? variant : key, values);

@@ -12,18 +12,18 @@ const daemonSources = [
   "daemon/http/error-responses.ts",
   "daemon/features/credit/credit-breakdown-view.ts",
   "daemon/features/jobs/{color-elsewhere,mail-answer}.ts",
-  "daemon/features/people/{registration,visits}.ts",
+  "daemon/features/people/{registration,visits,slips/slips-pdf,slips/namesakes}.ts",
   "daemon/features/scans/scan-deliveries.ts",
   "daemon/features/tills/*receipt*.ts",
   "daemon/features/vouchers/vouchers-pdf.ts",
 ];
 
-/** The texts around a message that is mailed. */
-const mailFrames = /^mail\.(message|card-added|budget-low|approval)\./;
+/** The texts around a message or a link that is mailed. */
+const mailFrames = /^mail\.(message|card-added|budget-low|approval|slip)\./;
 
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [
-  /^(connection|step|trial|rule\.do)\./,
+  /^(connection|step|trial|rule\.do)\.(?!black$)/,
   /^reason\.(calibration-|snmp-|test-page-|printer-needs-driver)/,
   /^approval\.(?!approve$)/,
   /^printer\.(?!(idle|processing|stopped|unreachable|unknown)$)/,
