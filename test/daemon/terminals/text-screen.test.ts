@@ -17,8 +17,9 @@ import { currentPage, drawTwoLinePages } from "../../../daemon/terminals/two-lin
 import type { Viewer } from "../../../daemon/terminals/viewer.ts";
 import { fc } from "../../runner/properties.ts";
 import { buildRowView, problems, sampleHeader, screens } from "./every-screen.ts";
+import { allLanguages, say } from "../../../daemon/words/index.ts";
 
-const readers: readonly Viewer[] = (["fr", "en"] as const).map((language) => ({
+const readers: readonly Viewer[] = allLanguages.map((language) => ({
   language,
   currency: "EUR",
   zone: "Europe/Paris",
@@ -52,7 +53,11 @@ test("every text on a terminal's small display fits two lines of 16 characters w
         // A screen line that says a price is still being calculated ends in an ellipsis, although it is not
         // truncated.
         if (line.endsWith("…"))
-          assert.match(line, /prix|price|analyse|examining/, `cut: ${line} (${screen.state})`);
+          assert.ok(
+            line.endsWith(say(reader.language, "pad.pricing")) ||
+              line.endsWith(say(reader.language, "pad.examining")),
+            `cut: ${line} (${screen.state})`,
+          );
       }
     }
   }

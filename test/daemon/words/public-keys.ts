@@ -19,7 +19,7 @@ const daemonSources = [
 ];
 
 /** The texts around a message or a link that is mailed. */
-const mailFrames = /^mail\.(message|card-added|budget-low|approval|slip)\./;
+const mailFrames = /^mail\.(message|card-added|budget-low|approval|slip|visit)\./;
 
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [
