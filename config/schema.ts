@@ -19,6 +19,7 @@ import {
 import { listen } from "./listen.ts";
 import { mail, mailToPrint } from "./mail.ts";
 import { messages } from "./messages.ts";
+import { librarySettings } from "./library.ts";
 import { scanSettings } from "./scans.ts";
 import { securityContact } from "./security-contact.ts";
 import { snmp } from "./snmp.ts";
@@ -224,6 +225,7 @@ export const configSchema = section({
   mail,
   mailToPrint,
   scans: scanSettings,
+  library: librarySettings,
   spool,
   inspect,
   messages,

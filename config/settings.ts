@@ -7,6 +7,7 @@ import { defaultConfig } from "./load.ts";
 import { type Config, configSchema } from "./schema.ts";
 import { formatDuration, formatSize } from "./values.ts";
 import { fieldsOf, findDescription, formatSettingPath, type Path, schemaAt } from "./walk.ts";
+import { librarySettingNames } from "./library.ts";
 
 export interface Setting extends Required<Pick<SettingDescription, "what" | "mustBe" | "example" | "entry">> {
   /** The full name, such as "spool.holdHours". */
@@ -70,6 +71,7 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
   "people.secondFactorForHeads",
   "people.strictSenders",
   "clouds.nextcloud",
+  ...librarySettingNames,
   "log.syslog",
   "updates.server",
   "updates.trialMinutes",

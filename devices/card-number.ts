@@ -167,9 +167,10 @@ function formatBits({ value, width }: Bits, as: "hex" | "decimal" | "facility"):
 
 /**
  * A payment card number (ISO/IEC 7812): 13 to 19 digits, the first from 2 to 6. Badge numbers that start
- * otherwise, such as NXP's seven-byte serial numbers in decimal (1…), do not match.
+ * otherwise, such as NXP's seven-byte serial numbers in decimal (1…), do not match. Neither do library cards of
+ * 14 digits that start with 2, although they have the same check digit: bank cards that start with 2 are longer.
  */
-const paymentCardPattern = /^[2-6][0-9]{12,18}$/;
+const paymentCardPattern = /^(?!2[0-9]{13}$)[2-6][0-9]{12,18}$/;
 
 /** A run of digits, which some terminals and readers group with spaces or dashes. */
 const digitRuns = /[0-9](?:[ -]?[0-9]){12,}/g;

@@ -1,5 +1,5 @@
 // Changes settings for a request, and translates a refusal into the caller's language.
-import { formatSettingValue, type Setting } from "../../config/index.ts";
+import { formatSettingValue, librarySettingNames, type Setting } from "../../config/index.ts";
 import type { Core } from "../core.ts";
 import { defined } from "../domain/defined.ts";
 import { type Refusal, refuse } from "../domain/refusal.ts";
@@ -15,6 +15,7 @@ import { recordOutsideActs } from "./outside-acts.ts";
 
 /** The former version does not start with these in its file, so they wait until no box can fall back to it. */
 const settingsOfLevel4: readonly string[] = [
+  ...librarySettingNames,
   "listen.plainPages",
   "mailToPrint.listenTls",
   "network.proxyUser",
@@ -100,7 +101,7 @@ const isShared = (name: string): boolean => name.startsWith("messages.");
  * coins count, or what is lent to a cut-off box.
  */
 export const isSensitiveSetting = (name: string): boolean =>
-  /^(people\.(secondFactor(ForHeads)?|recoveryByStick|domains)$|listen\.plainPages$|devices\.simulated$|registration\.|updates\.)|\.(overdraft|unlimited)\w+Hundredths$/.test(
+  /^(people\.(secondFactor(ForHeads)?|recoveryByStick|domains)$|listen\.plainPages$|devices\.simulated$|library\.|registration\.|updates\.)|\.(overdraft|unlimited)\w+Hundredths$/.test(
     name,
   );
 

@@ -1,6 +1,6 @@
 // Keeps the passwords among a box's settings with the servers that they were typed for, and the
 // secret for OAuth with its application, servers and mailboxes.
-import type { Config } from "../../config/index.ts";
+import { type Config, parseLibraryUrl } from "../../config/index.ts";
 import {
   hostDestination,
   maySendSecret,
@@ -54,7 +54,17 @@ export const findStrayPasswords = (
   }),
   ...(changed.includes(oauthSecret) ? [] : findStrayOAuthSecret(before, after)),
   ...(changed.includes(proxyPassword) ? [] : findStrayProxyPassword(before, after)),
+  ...(changed.includes(libraryPassword) ? [] : findStrayLibraryPassword(before, after)),
 ];
+
+const libraryPassword = "library.password";
+
+function findStrayLibraryPassword({ library: before }: Config, { library: after }: Config): StraySecret[] {
+  const [typedFor, now] = [parseLibraryUrl(before.url), parseLibraryUrl(after.url)];
+  if (!typedFor || after.password === "") return [];
+  const isKept = now && maySendSecret(hostDestination(typedFor, []), hostDestination(now, []));
+  return isKept ? [] : [{ setting: libraryPassword, isRemoved: !now }];
+}
 
 const proxyPassword = "network.proxyPassword";
 

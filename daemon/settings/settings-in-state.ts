@@ -19,7 +19,7 @@ export const sharedSettings: readonly Setting[] = settings.filter(({ scope }) =>
 export const siteSettings: readonly Setting[] = settings.filter(({ scope }) => scope === "site");
 
 /** The settings of one of these sections only make sense together, such as a server and its password. */
-const familySections = /^(mail(\.\w+)?|mailToPrint|snmp|registration|visits)$/;
+const familySections = /^(mail(\.\w+)?|mailToPrint|snmp|library|registration|visits)$/;
 
 /** The site's settings, in the groups that are taken from a box or left as a whole. */
 export const families: readonly (readonly string[])[] = Array.from(

@@ -14,13 +14,16 @@ export interface ProviderMemberships {
   readonly department?: string;
 }
 
+/** A sign-in service, or the library system. */
+type GroupGiver = { readonly name: string } & Pick<IdentityProvider, "operators">;
+
 /**
  * Returns a test of whether a service may not give a membership. One that is not trusted for operators gives
  * nothing that leads to the right "Admin", with which a person releases the documents of others.
  */
 function createWithholdingTest(
   view: KeyReader,
-  provider: IdentityProvider | undefined,
+  provider: GroupGiver | undefined,
 ): (membership: Membership) => boolean {
   if (provider?.operators === "trusted") return () => false;
   const nesting = readNesting(view);
@@ -43,7 +46,7 @@ export function listWithheld(
 /** Returns the user with what a service brought. A field that a directory or a list supplies is left to that. */
 export function withMemberships(
   view: KeyReader,
-  provider: IdentityProvider,
+  provider: GroupGiver,
   user: User,
   memberships: ProviderMemberships,
 ): User {

@@ -72,6 +72,8 @@ export const signingInMoves: TransitionTable<
           name: "checking",
           id: turn.request({ name: "sign-in-by-code", code: digits }),
           since: turn.now,
+          // The digits may turn out to be the number of a library card.
+          card: digits,
         };
       const typed = key === "back" ? digits.slice(0, -1) : appendDigit(digits, key);
       return typed === "" ? idleState : { name: "code", digits: typed, touchedAt: turn.now };
@@ -90,8 +92,8 @@ export const signingInMoves: TransitionTable<
     failed: (turn, state, { id, problem }) => {
       if (id !== state.id) return state;
       const { card, whole } = state;
-      const asksSecret =
-        "refused" in problem && problem.refused === (whole ? "sign-in-failed" : "card-needs-secret");
+      const asking = whole ? ["sign-in-failed"] : ["card-needs-secret", "patron-needs-pin"];
+      const asksSecret = "refused" in problem && asking.includes(problem.refused);
       return card !== undefined && asksSecret
         ? { name: "card-secret", card, digits: "", touchedAt: turn.now, problem }
         : toMessageState(turn, problem);

@@ -134,6 +134,13 @@ test("a bank card's magnetic stripe is discarded in every format", () => {
   }
 });
 
+test("a library card of 14 digits is read, although it has a bank card's check digit", () => {
+  for (const checkDigit of "0123456789") {
+    const number = `2123400001234${checkDigit}`;
+    assert.deepEqual(read(number, {}), { number });
+  }
+});
+
 test("the filter that discards bank card data at a reader does not discard ordinary ID badges", () => {
   const badge = { written: "decimal" } as const;
   assert.equal(number("4111111111111112", badge), "4111111111111112", "the last digit does not check");

@@ -21,6 +21,9 @@ const CodeStep = lazyComponent(() => import("./sign-in-steps.tsx").then((file) =
 const SignInServiceButtons = lazyComponent(() =>
   import("./sign-in-services.tsx").then((file) => file.SignInServiceButtons),
 );
+const LibraryCardHint = lazyComponent(() =>
+  import("./sign-in-services.tsx").then((file) => file.LibraryCardHint),
+);
 const AccountRecovery = lazyComponent(() =>
   import("./account-recovery.tsx").then((file) => file.AccountRecovery),
 );
@@ -121,6 +124,7 @@ function SignInForm({
       <Title order={2} size="h3">
         {say("sign-in.title")}
       </Title>
+      <LibraryCardHint />
       <TextField
         label={say("sign-in.login")}
         value={login}

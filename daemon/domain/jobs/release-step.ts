@@ -100,6 +100,7 @@ export function computeMissingCredit(quotes: readonly Quote[], credit: Money | u
 
 const topicsOfRefusals: Readonly<Partial<Record<RefusalCode, StepTopic>>> = {
   "account-closed": "groups",
+  "patron-blocked": "groups",
   "account-info-needed": "groups",
   "job-field-needed": "rule",
   "rest-page-needed": "rule",

@@ -79,6 +79,17 @@ export interface ServiceSubject {
   readonly subject: string;
 }
 
+/** What the library system last said of a user (`daemon/domain/people/patron.ts`). */
+export interface Patron {
+  /** As the library writes it. The user's login is the same in small letters. */
+  readonly barcode: string;
+  readonly category?: string;
+  /** Stands for the system's own number of the patron, if it sends one. `/q/linked/` leads from it to the user. */
+  readonly number?: ServiceSubject & { readonly subject: UserId };
+  /** Set while the patron has a block that stops printing. Which one is not kept. */
+  readonly blocked?: true;
+}
+
 /** A slip or mailed link with which a user has not yet chosen a password (`daemon/domain/people/slip.ts`). */
 export interface Slip {
   /** In ms since 1970. */
@@ -134,6 +145,7 @@ export interface User extends PersonProfile {
   readonly subjects?: Readonly<Record<string, ServiceSubject>>;
   /** For each sign-in service by its name, those of `groups` that it brought, and may take away again. */
   readonly serviceGroups?: Readonly<Record<string, readonly string[]>>;
+  readonly patron?: Patron;
   readonly roles?: readonly Role[];
   /** Limits the user's roles to some sites or departments. If absent, they apply everywhere. */
   readonly scope?: RoleScope;

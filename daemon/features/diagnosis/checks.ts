@@ -58,7 +58,12 @@ import { checkFaultTolerance, checkOtherClocks, checkTerminals } from "./finding
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
-import { checkPresumedScans, checkServiceTests, checkUnclaimedScans } from "./findings/services.ts";
+import {
+  checkPresumedScans,
+  checkLibrary,
+  checkServiceTests,
+  checkUnclaimedScans,
+} from "./findings/services.ts";
 
 type Check = () => Iterable<FindingFacts> | Promise<Iterable<FindingFacts>>;
 
@@ -100,6 +105,7 @@ export async function checkBox(context: DiagnosisContext, language: Language): P
     () => checkMail(context, language),
     () => checkSnmpSecrets(context),
     () => checkPayments(context),
+    () => checkLibrary(context, language),
     () => checkUnclaimedScans(context),
     () => checkPresumedScans(context),
     () => checkCopiers(context),

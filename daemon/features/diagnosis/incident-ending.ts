@@ -92,6 +92,7 @@ const observers: Readonly<Record<string, Observer>> = {
     context.accounting.query({ name: "sources" }).some((each) => each.name === name && !each.paused)
       ? undefined
       : "unsolved",
+  library: ({ context }) => (context.config.library.url === undefined ? "unsolved" : undefined),
   certificate: ({ context }) => (context.certificates.state().inForce ? "solved" : "unsolved"),
   // Saving the plan clears its failure before any backup is made.
   backup: ({ context, since }) =>

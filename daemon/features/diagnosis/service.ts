@@ -12,7 +12,7 @@ import type { PaymentsService } from "../payments/index.ts";
 import type { PeopleService } from "../people/index.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { ScansService } from "../scans/index.ts";
-import type { SessionService } from "../sign-in/index.ts";
+import type { SessionService, SignInService } from "../sign-in/index.ts";
 import type { TerminalsService } from "../terminals/index.ts";
 import type { UpdatesService } from "../updates/index.ts";
 import type { TestResults } from "./services/test-results.ts";
@@ -31,6 +31,7 @@ export interface DiagnosisService
     Pick<CopiersService, "copiers" | "panels">,
     Pick<TerminalsService, "terminals">,
     UpdatesService,
+    Pick<SignInService, "library">,
     Pick<StartupCore, "guard">,
     Pick<DirectoriesService, "sources">,
     ScansService,

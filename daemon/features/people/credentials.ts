@@ -12,6 +12,7 @@ import type { Outcome } from "../../state/commands.ts";
 import { endSessions, isFirstPassword, rememberSignedInBrowser } from "../sign-in/index.ts";
 import type { PeopleContext } from "./service.ts";
 import { type BrowserSession, mustChoosePassword } from "../../domain/access/session-lifetime.ts";
+import { patronOf } from "../../domain/people/patron.ts";
 
 /** Sets a user's password. `keptSession` is the one session that stays signed in, if any. */
 export async function setPassword(
@@ -45,6 +46,7 @@ export async function changeOwnPassword(
     session,
   }: { readonly by: Actor; readonly browser: Browser; readonly session: BrowserSession },
 ): Promise<User | Refusal> {
+  if (patronOf(me)) return refuse("patron-password");
   const directory = directoryOf(context, me);
   if (directory)
     return refuse("field-synced", { field: "password", name: directory.title ?? directory.name });

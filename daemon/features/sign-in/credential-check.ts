@@ -17,9 +17,11 @@ import {
 } from "../../access/sign-in-rate-limit.ts";
 import type { DirectoryPasswords } from "./directory-passwords.ts";
 import { isKnownBrowser, type TryOrigin } from "./known-browsers.ts";
+import type { PatronPins } from "./library/patron-pins.ts";
 import { PasswordTurns, type TurnSource } from "./password-turns.ts";
 import { isFirstPassword, isLinkOf, userOfLink } from "./slip-secrets.ts";
 import { hasValidSlip } from "../../domain/people/slip.ts";
+import { joinDigitGroups } from "../../domain/people/patron.ts";
 
 export interface SignIn {
   /**
@@ -41,12 +43,15 @@ export interface SignIn {
   byCardAndSecret(number: string, secret: string, terminal: string): Promise<User | Refusal>;
   byCode(code: string, terminal: string): Promise<User | Refusal>;
   checkPin(user: User, pin: string, terminal: string): Promise<User | Refusal>;
+  /** Says whether a number that is nobody's card or code may be a library card's, for {@link byCardAndSecret}. */
+  mayBeBarcode(number: string): boolean;
 }
 
 export interface SignInParts extends AttemptParts {
   readonly secrets: Pick<Secrets, "cardIndexes" | "codeIndexes" | "verifySecret" | "bucket" | "mac">;
   /** Checks passwords against directories. If absent, only local passwords are checked. */
   readonly directories?: Pick<DirectoryPasswords, "check">;
+  readonly patrons?: PatronPins;
 }
 
 /** Longer than any real password, but short enough that hashing it cannot be used as an attack. */
@@ -93,8 +98,13 @@ class CredentialCheck implements SignIn {
       user,
       address,
     } as const;
-    const found = await this.#tryInTurn(source, count, description, () =>
-      this.#checkPassword(user, password, at === "sign-in-page"),
+    const found = await this.#tryInTurn(
+      source,
+      count,
+      description,
+      () =>
+        this.#checkPatron(user, login, password) ??
+        this.#checkPassword(user, password, at === "sign-in-page"),
     );
     if (isRefusal(found)) return found;
     // A print client sends its password with every job, and each reset would give a guesser five more tries.
@@ -120,8 +130,11 @@ class CredentialCheck implements SignIn {
     const user = this.#findByLogin(login);
     const count = this.#countOfLogin(user, login);
     const description = { way: wayOf(place), proof: "password", user, place } as const;
-    const found = await this.#tryInTurn(terminalSource(place), count, description, () =>
-      this.#checkPinOrPassword(user, secret),
+    const found = await this.#tryInTurn(
+      terminalSource(place),
+      count,
+      description,
+      () => this.#checkPatron(user, login, secret) ?? this.#checkPinOrPassword(user, secret),
     );
     return this.#complete(found, description, count);
   }
@@ -130,6 +143,8 @@ class CredentialCheck implements SignIn {
     const { accounting, secrets } = this.#parts;
     const indexes = secrets.cardIndexes(number);
     const description = { way: wayOf(place), proof: "card", place } as const;
+    // A library card alone opens nothing, so it is no guess that the reader would have to count.
+    if (this.#findPatron(number) && this.#mayBeLibraryCard(number)) return refuse("patron-needs-pin");
     const mark = markOf(secrets, `card ${indexes[0]}`);
     const counts = this.#countsOfReader(place).map((count): TryCount => ({ ...count, mark, marked: "once" }));
     const found = await this.#tries.attempt(counts, description, () =>
@@ -145,11 +160,13 @@ class CredentialCheck implements SignIn {
     const { accounting, secrets, clock } = this.#parts;
     const indexes = secrets.cardIndexes(number);
     const user = accounting.query({ name: "user-by-card", indexes });
+    if (this.#mayBeLibraryCard(number)) return this.byPasswordOrPin(number, secret, place);
     const count = user ? countOf("pin", user.id) : countOfUnknown(secrets, `card ${indexes[0]}`);
     const description = { way: "terminal", proof: "pin", user, place } as const;
     const answerAt = clock.monotonic() + wrongCardSecretMs;
     const found = await this.#tryInTurn(terminalSource(place), count, description, async () => {
-      const outcome = await this.#checkPinOrPassword(user, secret);
+      const outcome = await ((user && this.#checkPatron(user, user.login, secret)) ??
+        this.#checkPinOrPassword(user, secret));
       // "Your directory doesn't answer" would say that the card is somebody's.
       return isRefusal(outcome) ? undefined : outcome;
     });
@@ -160,6 +177,7 @@ class CredentialCheck implements SignIn {
   async byCode(code: string, place: string): Promise<User | Refusal> {
     const { accounting, secrets } = this.#parts;
     const description = { way: "terminal", proof: "code", place } as const;
+    if (this.#findPatron(code)) return refuse("patron-needs-pin");
     const found = await this.#tries.attempt(this.#countsOfReader(place), description, () => {
       const user = accounting.query({ name: "user-by-code", indexes: secrets.codeIndexes(code) });
       // The minimum length of a code depends on the number of users. The codes of visitors (people who print
@@ -181,10 +199,40 @@ class CredentialCheck implements SignIn {
     return this.#complete(found, description, count);
   }
 
+  mayBeBarcode(number: string): boolean {
+    return this.#parts.patrons?.barcodeOf(this.#findByLogin(number), number) !== undefined;
+  }
+
+  /** A card that somebody else has registered here stays theirs. */
+  #mayBeLibraryCard(number: string): boolean {
+    const { accounting, secrets } = this.#parts;
+    if (!this.mayBeBarcode(number)) return false;
+    const holder = accounting.query({ name: "user-by-card", indexes: secrets.cardIndexes(number) });
+    return !holder || holder.id === this.#findByLogin(number)?.id;
+  }
+
+  #findPatron(barcode: string): User | undefined {
+    return this.mayBeBarcode(barcode) ? this.#findByLogin(barcode) : undefined;
+  }
+
+  /** Returns undefined, and no promise, if the library system has no say about this login. */
+  #checkPatron(
+    user: User | undefined,
+    login: string,
+    pin: string,
+  ): Promise<User | Refusal | undefined> | undefined {
+    const { patrons, accounting } = this.#parts;
+    const barcode = patrons?.barcodeOf(user, joinDigitGroups(login));
+    if (barcode === undefined || pin === "" || pin.length > maxSecretLength) return undefined;
+    const isShared = accounting.query({ name: "namesakes", login: normalizeLogin(barcode) }).length > 0;
+    return isShared ? undefined : patrons?.check(user, barcode, pin);
+  }
+
   /** A user with a password on the box is found even if a directory has a user with the same login. */
   #findByLogin(login: string): User | undefined {
     const { accounting } = this.#parts;
-    const named = accounting.query({ name: "user-by-name", typed: login });
+    const find = (typed: string): User | undefined => accounting.query({ name: "user-by-name", typed });
+    const named = find(login) ?? find(joinDigitGroups(login));
     const local = named ? undefined : accounting.query({ name: "user-by-login", login });
     return named ?? (local?.password === undefined ? undefined : local);
   }
@@ -192,7 +240,7 @@ class CredentialCheck implements SignIn {
   #countOfLogin(user: User | undefined, login: string): TryCount {
     return user
       ? countOf("login", user.id)
-      : countOfUnknown(this.#parts.secrets, `login ${normalizeLogin(login)}`);
+      : countOfUnknown(this.#parts.secrets, `login ${normalizeLogin(joinDigitGroups(login))}`);
   }
 
   #countsOfReader(terminal: string): readonly TryCount[] {
@@ -246,6 +294,8 @@ class CredentialCheck implements SignIn {
 
   /** At a terminal, a user who has a PIN is not signed in until they type it. A copier's panel cannot ask for it. */
   async #completeUnlessPin(user: User, description: TryDescription): Promise<User | Refusal> {
+    const blocked = user.patron && (await this.#parts.patrons?.checkStanding(user));
+    if (blocked) return blocked;
     if (user.pin === undefined) return this.#complete(user, description);
     return (
       this.#tries.refuseIfLocked([countOf("pin", user.id)], { ...description, user }) ??

@@ -1,6 +1,7 @@
 // Checks the passwords of users who come from an LDAP directory. A hash of each user's last correct password
 // is cached for use while the directory is down. The cache stays on this box: it is never in the replicated
-// store or a backup. Passwords of users with a role are never cached.
+// store or a backup. Passwords of users with a role are never cached. The PINs of a library's patrons are
+// cached here too.
 import type { Core } from "../../core.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
@@ -67,25 +68,34 @@ export class DirectoryPasswords {
   async check(user: User, password: string): Promise<User | Refusal | undefined> {
     const verdict = await this.#parts.directories.check(user, password);
     if (verdict === "right") {
-      await this.#remember(user, password);
+      await this.remember(user, password);
       return user;
     }
     if (verdict === "away") return this.#checkAgainstCache(user, password);
     if (verdict === "none") return undefined;
-    this.#forget(user.id);
+    this.forget(user.id);
     return verdict === "wrong" ? undefined : refuse(refusalsByState[verdict]);
   }
 
   async #checkAgainstCache(user: User, password: string): Promise<User | Refusal | undefined> {
-    const known = hasRole(user) ? undefined : this.#remembered.get(user.id);
-    if (!known || Math.abs(this.#parts.clock.now() - known.at) >= passwordCacheMs)
-      return refuse("directory-away");
-    return (await this.#parts.secrets.verifySecret(password, known.hash)) ? user : undefined;
+    if (!this.hasRecent(user, passwordCacheMs)) return refuse("directory-away");
+    return (await this.isRemembered(user, password)) ? user : undefined;
   }
 
-  async #remember(user: User, password: string): Promise<void> {
+  /** Says whether the user has a cached password that was confirmed within this time. */
+  hasRecent(user: User, withinMs: number): boolean {
+    const known = hasRole(user) ? undefined : this.#remembered.get(user.id);
+    return known !== undefined && Math.abs(this.#parts.clock.now() - known.at) < withinMs;
+  }
+
+  /** Compares a password with the cached one. It takes as long if there is none. */
+  isRemembered(user: User | undefined, password: string): Promise<boolean> {
+    return this.#parts.secrets.verifySecret(password, user && this.#remembered.get(user.id)?.hash);
+  }
+
+  async remember(user: User, password: string): Promise<void> {
     const { secrets, clock } = this.#parts;
-    if (hasRole(user)) return this.#forget(user.id);
+    if (hasRole(user)) return this.forget(user.id);
     const now = clock.now();
     const fingerprint = secrets.tokenHash(`${this.#key} ${password}`);
     const before = this.#remembered.get(user.id);
@@ -99,15 +109,15 @@ export class DirectoryPasswords {
       if (!isFault(error, "overloaded")) throw error;
     }
     for (const [id, { at }] of this.#remembered.entries())
-      if (Math.abs(now - at) >= passwordCacheMs) this.#forget(id);
+      if (Math.abs(now - at) >= passwordCacheMs) this.forget(id);
   }
 
   /** Forgets the passwords of erased people. */
   forgetErased(isErased: (user: UserId) => boolean): void {
-    for (const [user] of this.#remembered.entries()) if (isErased(user)) this.#forget(user);
+    for (const [user] of this.#remembered.entries()) if (isErased(user)) this.forget(user);
   }
 
-  #forget(user: UserId): void {
+  forget(user: UserId): void {
     this.#fresh.delete(user);
     this.#remembered.delete(user);
   }

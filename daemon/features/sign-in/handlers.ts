@@ -149,6 +149,7 @@ export const handlers: Handlers<typeof routes, SignInContext> = {
 
   "GET /api/v1/session/services": (context) => ({
     services: listOfferedProviders(context).map(({ name, title = name }) => ({ name, title })),
+    ...(context.config.library.url === undefined ? {} : { libraryCards: true as const }),
   }),
 
   "GET /api/v1/session": (context, { me, session }) => buildSessionView(context, me, session.id),

@@ -4,6 +4,9 @@ import type { Engine } from "../../boxes/engine.ts";
 import type { StartupCore } from "../../core.ts";
 import { createSignIn, type SignIn } from "./credential-check.ts";
 import { DirectoryPasswords } from "./directory-passwords.ts";
+import { LibrarySystem } from "./library/library-system.ts";
+import { createPatronPins } from "./library/patron-pins.ts";
+import { libraryAtVoters, serveLibrary } from "./library/remote-library.ts";
 import type { CloudAccountParts } from "./providers/cloud-accounts.ts";
 import { ProviderSignIn } from "./providers/single-sign-on.ts";
 import { RecentProofs } from "./recent-reauthentication.ts";
@@ -17,6 +20,7 @@ export type { SignIn } from "./credential-check.ts";
 export type { PasswordDirectories, PasswordVerdict } from "./directory-passwords.ts";
 export { handlers } from "./handlers.ts";
 export { rememberSignedInBrowser } from "./known-browsers.ts";
+export type { LibraryProblem } from "./library/library-system.ts";
 export { isSafeAddress } from "./providers/protocol.ts";
 export { describeAdvice } from "./providers/advice.ts";
 export { listProviderAddresses } from "./providers/provider-addresses.ts";
@@ -52,7 +56,14 @@ export async function start(
 ): Promise<StartedSignIn> {
   const parts = { ...core, log: core.log.child("sign-in") };
   const passwords = await DirectoryPasswords.open({ ...parts, directories });
-  const signIn = createSignIn({ ...parts, directories: passwords });
+  const isCutOff = (): boolean => link().cutOffSince !== undefined;
+  const library =
+    clustered && !clustered.voter
+      ? libraryAtVoters(core, clustered, isCutOff)
+      : new LibrarySystem({ ...parts, deriveUserId });
+  if (clustered?.voter) serveLibrary(clustered.peers, library);
+  const patrons = createPatronPins(core.config, library, passwords);
+  const signIn = createSignIn({ ...parts, directories: passwords, patrons });
   const secondFactors = new SecondFactors(parts);
   const providers = new ProviderSignIn({ ...parts, deriveUserId });
   if (core.role !== "observer") core.shutdown.add("SAML metadata", providers.metadata.start());
@@ -73,10 +84,8 @@ export async function start(
     secondFactors,
     providers,
     recoverAccount,
-    voterSignIn: signInAtVoters(
-      core.role === "observer" ? clustered : undefined,
-      () => link().cutOffSince !== undefined,
-    ),
+    library,
+    voterSignIn: signInAtVoters(core.role === "observer" ? clustered : undefined, isCutOff),
     proofs: new RecentProofs(core.clock),
     signedInPeople: new SignedInPeople(core.clock),
     forgetPasswords: (isErased) => passwords.forgetErased(isErased),

@@ -45,6 +45,32 @@ export const signIn: Translation<typeof english> = {
   "cli.lock-lifted": "Blocage levé : {name}.",
 
   "refused.code-wrong": "Ce code n'est pas le bon. Prenez le dernier affiché par votre application.",
+  "refused.library-away":
+    "Impossible de vérifier les cartes de bibliothèque. Réessayez plus tard, ou voyez l'accueil.",
+  "refused.patron-blocked":
+    "Votre carte de bibliothèque est bloquée. Voyez l'accueil, puis reconnectez-vous.",
+  "refused.patron-needs-pin": "Carte de bibliothèque ? Tapez son PIN. Sinon, revenez.",
+  "refused.patron-password": "Vous vous connectez avec le PIN de votre carte. Changez-le à la bibliothèque.",
+  "refused.patron-taken": "Un autre compte porte ici le numéro de cette carte. Voyez l'accueil.",
+  "refused.patron-without-pin": "Aucun PIN ne protège cette carte. Demandez-en un à l'accueil.",
+  "sign-in.library-card":
+    "Avec une carte de bibliothèque, l'identifiant est son numéro et le mot de passe son PIN.",
+  "admin.page.library": "Système de bibliothèque",
+  "admin.fix.library": "Tester la connexion",
+  "patrons.hint": "Demandez un compte SIP2 à qui gère votre catalogue, comme pour un automate de prêt.",
+  "patrons.saved": "Connexion enregistrée",
+  "cli.help.library": "Le système de bibliothèque qui vérifie les cartes, par SIP2",
+  "cli.help.library.set": "Règle son adresse, le compte et les blocages",
+  "cli.help.library.show": "Affiche ses réglages",
+  "cli.help.library.test": "Teste la connexion et le compte",
+  "cli.help.library.remove": "Arrête la connexion par carte de bibliothèque",
+  "cli.option.library-url": "sip2s://HÔTE:PORT, ou sip2://HÔTE:PORT sans TLS",
+  "cli.option.library-institution": "code de la bibliothèque dans ce système",
+  "cli.option.library-user": "compte SIP2 du boîtier",
+  "cli.option.library-blocks": "ce qui empêche d'imprimer : lost,expired,barred,overdue,owing ou none",
+  "cli.option.library-grace": "durée de validité d'un PIN pendant une panne, par exemple 2j",
+  "cli.library.set": "Enregistré. Essayez avec : quoin library test",
+  "cli.library.removed": "La connexion par carte de bibliothèque est arrêtée. Comptes et crédits restent.",
   "refused.directory-away": "Votre annuaire ne répond pas. Utilisez votre carte à l'imprimante.",
   "refused.directory-locked":
     "Votre compte réseau est verrouillé. Réessayez plus tard, ou voyez votre administrateur.",

@@ -102,13 +102,18 @@ export function createTerminalService({
       if (!isUnknownCard) return found;
       if (cardReading.seen(place, number)) return refuse("card-awaited");
       binding.seen(place, number);
-      return refuse("card-unknown");
+      return refuse(signIn.mayBeBarcode(number) ? "patron-needs-pin" : "card-unknown");
     },
-    signInByCardAndSecret: async (number, secret, place) =>
-      recordVerifiedUser(place, await signIn.byCardAndSecret(number, secret, place)),
+    signInByCardAndSecret: async (number, secret, place) => {
+      // A library card must not be offered as a card that signs in without its PIN.
+      binding.forget(place);
+      return recordVerifiedUser(place, await signIn.byCardAndSecret(number, secret, place));
+    },
     signInByCode: async (code, place) => {
       verifiedUsers.delete(place);
       const found = await signIn.byCode(code, place);
+      if (isRefusal(found) && found.refused === "sign-in-failed" && signIn.mayBeBarcode(code))
+        return refuse("patron-needs-pin");
       // A user who has a PIN is not signed in until they have typed it.
       if (!isRefusal(found) && found.pin === undefined) binding.signedIn(place, found.id);
       return found;

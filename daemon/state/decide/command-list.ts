@@ -49,6 +49,7 @@ import { type PayOutCommands, payOutCommands } from "./money/pay-outs-and-transf
 import { type PayerCommands, payerCommands } from "./limits/payers.ts";
 import { type PaymentFindingCommands, paymentFindingCommands } from "./money/payment-findings.ts";
 import { type PaymentCommands, paymentCommands } from "./money/payments.ts";
+import { type PatronCommands, patronCommands } from "./people/patrons.ts";
 import { type PeopleCommands, peopleCommands } from "./people/people.ts";
 import { type PriceCommands, priceCommands } from "./jobs/price-profiles.ts";
 import { type PrintApprovalCommands, printApprovalCommands } from "./limits/print-approvals.ts";
@@ -102,6 +103,7 @@ export interface AllCommands
     MeterCommands,
     TerminalCommands,
     PeopleCommands,
+    PatronCommands,
     UnitCommands,
     CredentialCommands,
     SlipCommands,
@@ -189,6 +191,7 @@ const commands: CommandTable<AllCommands> = {
   ...meterCommands,
   ...terminalCommands,
   ...peopleCommands,
+  ...patronCommands,
   ...unitCommands,
   ...credentialCommands,
   ...slipCommands,

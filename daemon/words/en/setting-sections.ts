@@ -10,6 +10,7 @@ export const sections: Readonly<Record<string, string>> = {
   paper: "Paper and trees",
   people: "Users",
   registration: "Users",
+  library: "Library system",
   visits: "Printing without an account",
   mail: "Mail",
   "mail.oauth": "Mail by Microsoft 365 or Google",

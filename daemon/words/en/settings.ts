@@ -225,6 +225,34 @@ export const settings = {
     label: "People without a limit",
     what: "In cents, for each person without a limit, while cut off.",
   },
+  "library.url": {
+    label: "SIP2 address",
+    what: "With sip2:// instead of sip2s://, PINs travel unencrypted. Empty: off.",
+  },
+  "library.institution": { label: "Institution code", what: "In Koha, the code of your branch." },
+  "library.user": { label: "SIP2 account", what: "The box signs in with it." },
+  "library.password": {
+    label: "SIP2 password",
+    what: "It goes only to this address. Once saved, it isn't shown.",
+  },
+  "library.stopLost": { label: "Refuse lost cards", what: "Whoever finds one can't spend its credit." },
+  "library.stopExpired": {
+    label: "Refuse expired cards",
+    what: "Only if the library system sends the date.",
+  },
+  "library.stopBarred": { label: "Refuse cards barred from borrowing", what: "For whatever reason." },
+  "library.stopOverdue": {
+    label: "Refuse cards with too many overdue items",
+    what: "The library system sets the limit.",
+  },
+  "library.stopOwing": {
+    label: "Refuse cards that owe too much",
+    what: "The library system sets the amount.",
+  },
+  "library.graceHours": {
+    label: "While the library system is down",
+    what: "People who signed in at a box within this time go on there.",
+  },
   "clouds.nextcloud": {
     label: "Nextcloud address",
     what: "People print their files from it, after signing in there. Empty: none.",

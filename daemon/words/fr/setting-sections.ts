@@ -10,6 +10,7 @@ export const sections: Readonly<Record<string, string>> = {
   paper: "Papier et arbres",
   people: "Utilisateurs",
   registration: "Utilisateurs",
+  library: "Système de bibliothèque",
   visits: "Impression sans compte",
   mail: "E-mail",
   "mail.oauth": "E-mail par Microsoft 365 ou Google",

@@ -315,6 +315,50 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     label: "Personnes sans limite",
     what: "En centimes, par personne sans limite, pendant une coupure.",
   },
+  "library.url": {
+    label: "Adresse SIP2",
+    what: "Avec sip2:// au lieu de sip2s://, les PIN circulent en clair. Vide : désactivé.",
+    mustBe: "sip2s://HÔTE:PORT, ou sip2://HÔTE:PORT sans chiffrement",
+  },
+  "library.institution": {
+    label: "Code de l'institution",
+    what: "Dans Koha, le code de votre site.",
+    mustBe: "255 caractères au plus sur une ligne, sans barre verticale",
+  },
+  "library.user": {
+    label: "Compte SIP2",
+    what: "Le boîtier se connecte avec lui.",
+    mustBe: "255 caractères au plus sur une ligne, sans barre verticale",
+  },
+  "library.password": {
+    label: "Mot de passe SIP2",
+    what: "Il n'est envoyé qu'à cette adresse. Enregistré, il n'est plus affiché.",
+    mustBe: "255 caractères au plus sur une ligne, sans barre verticale",
+  },
+  "library.stopLost": {
+    label: "Refuser les cartes perdues",
+    what: "Qui en trouve une ne peut pas dépenser son crédit.",
+  },
+  "library.stopExpired": {
+    label: "Refuser les cartes expirées",
+    what: "Seulement si le système de bibliothèque envoie la date.",
+  },
+  "library.stopBarred": {
+    label: "Refuser les cartes interdites de prêt",
+    what: "Quelle qu'en soit la raison.",
+  },
+  "library.stopOverdue": {
+    label: "Refuser les cartes avec trop de retards",
+    what: "Le système de bibliothèque fixe la limite.",
+  },
+  "library.stopOwing": {
+    label: "Refuser les cartes qui doivent trop",
+    what: "Le système de bibliothèque fixe le montant.",
+  },
+  "library.graceHours": {
+    label: "Si le système de bibliothèque est en panne",
+    what: "Qui s'est connecté à un boîtier dans ce délai continue de s'en servir.",
+  },
   "clouds.nextcloud": {
     label: "Adresse de Nextcloud",
     what: "Chacun y imprime ses fichiers après s'y être connecté. Vide : aucune.",

@@ -321,6 +321,12 @@ export const samples: Samples<CommandName> = {
     outcome: { described: { address: `https://cas.example/${n}`, issuer: "i", certificate: "c" } },
   }),
   "remove-provider": (_, n) => ({ by, provider: n % 9 ? ("other" as ProviderName) : cas }),
+  "record-patron": (_, n) => ({
+    by,
+    user: `u-patron-${n}` as UserId,
+    displayName: "Ada",
+    patron: { barcode: "2100", category: `c${n}` },
+  }),
   "record-sign-in": (world) => ({
     by,
     signIn: { id: `s${world.revision}`, proof: "p", provider: cas, named: "amelie" },

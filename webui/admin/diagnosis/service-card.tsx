@@ -3,6 +3,7 @@ import { Anchor, Button, Text } from "@mantine/core";
 import {
   IconAddressBook,
   IconArchive,
+  IconBarcode,
   IconBook2,
   IconCopy,
   IconCreditCard,
@@ -38,6 +39,7 @@ export const servicePlaces: Readonly<Record<ServiceName, ServicePlace>> = {
   mail: { Icon: IconMail, at: "/admin/mail" },
   directory: { Icon: IconAddressBook, at: "/admin/sources", turnOnAt: "/admin/sources?add=1" },
   "sign-in": { Icon: IconKey, at: "/admin/sign-in" },
+  library: { Icon: IconBarcode, at: "/admin/library" },
   payment: {
     Icon: IconCreditCard,
     at: "/admin/payments/contracts",

@@ -29,6 +29,7 @@ export const otherNames: Readonly<Record<string, string>> = {
     "année scolaire, rentrée, passage de classe, fin d'année, school year, new year, back to school",
   "/admin/sign-in":
     "connexion, mot de passe des annuaires, school password, sso, ent, saml, cas, openid, authentification, sign in, login",
+  "/admin/library": "sip2, sigb, koha, evergreen, carte de bibliothèque, code-barres, library card, barcode",
   "/admin/locks":
     "bloqué, débloquer, compte bloqué, verrouillé, mauvais mot de passe, wrong password, locked, locked account, blocked, unlock",
   "/admin/who-may-what": "couleur, interdire, autoriser, limite, quota, colour, color, forbid, limit",

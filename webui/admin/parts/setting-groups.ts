@@ -43,6 +43,13 @@ const groups = {
       ...under("registration", "open domains group"),
     ],
   },
+  library: {
+    service: "library",
+    names: under(
+      "library",
+      "url institution user password stopLost stopExpired stopBarred stopOverdue stopOwing graceHours",
+    ),
+  },
   network: {
     service: "network",
     names: [

@@ -19,6 +19,15 @@ export const signInPages: readonly ConsolePage[] = [
     Page: lazySection(() => import("./sign-in-services.tsx").then((file) => file.SignInServicesPage)),
   },
   {
+    at: "/admin/library",
+    title: "admin.page.library",
+    label: "admin.page.library",
+    permissions: ["settings.change"],
+    help: "sign-in#library",
+    fixes: [{ codes: ["library-away"], label: "admin.fix.library" }],
+    Page: lazySection(() => import("./library.tsx").then((file) => file.LibraryPage)),
+  },
+  {
     at: "/admin/locks",
     title: "admin.page.locks",
     label: "menu.locks",

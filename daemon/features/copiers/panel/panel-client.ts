@@ -28,6 +28,7 @@ const outcomesByRefusal: Readonly<Partial<Record<Refusal["refused"], PanelOutcom
   "sign-in-failed": "wrong-login",
   locked: "locked-out",
   "card-needs-secret": "needs-login",
+  "patron-needs-pin": "needs-login",
 };
 const outcomeOf = ({ refused }: Refusal): PanelOutcome => outcomesByRefusal[refused] ?? "account";
 

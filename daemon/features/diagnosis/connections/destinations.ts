@@ -83,7 +83,7 @@ async function listForBox({
   ];
 }
 
-function listForPeople({ accounting }: DiagnosisContext): Destination[] {
+function listForPeople({ accounting, config }: DiagnosisContext): Destination[] {
   const sources = accounting.query({ name: "sources" });
   const pushHosts = accounting.query({ name: "has-push-addresses" }) ? pushServiceHosts : [];
   return [
@@ -106,6 +106,7 @@ function listForPeople({ accounting }: DiagnosisContext): Destination[] {
       .flatMap(({ provider, fields }) =>
         webApi("payment", findPaymentProvider(provider)?.probeAddress(fields)),
       ),
+    ...server("library", config.library.url, 6001),
     // Only Google's push services have fixed names.
     ...pushHosts.flatMap((host) => server("push", host.includes("google") ? host : `*.${host}`, 443)),
   ];

@@ -13,6 +13,7 @@ const destinationPurposes = [
   "webhook",
   "directory",
   "sign-in",
+  "library",
   "payment",
   "push",
   "mail",

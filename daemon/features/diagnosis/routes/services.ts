@@ -8,6 +8,7 @@ export const serviceNames = [
   "mail",
   "directory",
   "sign-in",
+  "library",
   "payment",
   "backup",
   "network",

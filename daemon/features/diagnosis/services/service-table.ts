@@ -6,11 +6,13 @@ import { backup, network, updates } from "./box-services.ts";
 import { copiers, mail, mailToPrint, printRoom, scans } from "./document-services.ts";
 import { directory, guests, payment, signIn, vouchers } from "./people-services.ts";
 import type { ServiceEntry } from "./service-entry.ts";
+import { library } from "./library-service.ts";
 
 export const entries: Readonly<Record<ServiceName, ServiceEntry>> = {
   mail,
   directory,
   "sign-in": signIn,
+  library,
   payment,
   backup,
   network,

@@ -24,6 +24,22 @@ export const services: Translation<typeof english> = {
   "service.mail-to-print": "Impression par e-mail",
   "service.mail-to-print.what": "Chacun envoie ses documents à une adresse e-mail.",
   "service.mail-to-print.test": "Ouvrir la boîte",
+  "service.library": "Système de bibliothèque",
+  "service.library.what": "Chacun se connecte avec sa carte de bibliothèque et son PIN.",
+  "service.library.test": "Tester la connexion",
+  "service.fact.pins": "Envoi des PIN",
+  "service.test.library":
+    "Le système accepte le boîtier. Connectez-vous maintenant avec une carte de bibliothèque.",
+  "patrons.encrypted": "chiffré",
+  "patrons.unencrypted": "non chiffré",
+  "patrons.problem.account": "Le système refuse le compte SIP2. Vérifiez son nom et son mot de passe.",
+  "patrons.problem.offline": "Le système se dit hors ligne. Prévenez qui le gère.",
+  "patrons.problem.garbled":
+    "La réponse est abîmée, ou n'est pas du SIP2. Vérifiez le port, et s'il utilise TLS.",
+  "patrons.problem.other-patron": "Le système a répondu pour une autre carte. Prévenez qui le gère.",
+  "patrons.problem.pin-unchecked":
+    "Le système ne dit pas si un PIN est juste. Faites-lui envoyer le champ CQ.",
+  "patrons.problem.cut-off": "Ce boîtier passe par les autres, et n'en joint aucun. Vérifiez son réseau.",
   "service.guests": "Invités",
   "service.guests.what": "Un visiteur imprime avec un code, sans compte.",
   "service.guests.test": "Vérifier la file",

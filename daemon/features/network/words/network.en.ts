@@ -126,6 +126,7 @@ export const network = {
   "network.purpose.push": "Browsers' notifications",
   "network.purpose.mail": "Mail",
   "network.purpose.scans": "Scanning",
+  "network.purpose.library": "Library system",
   "network.purpose.nextcloud": "Nextcloud",
   "cli.help.network.hosts": "List the hosts that the firewall or proxy must allow",
   "cli.help.network.test": "Test a proxy, a web server's certificate or another server",

@@ -136,6 +136,7 @@ export const network: Translation<typeof english> = {
   "network.purpose.push": "Notifications des navigateurs",
   "network.purpose.mail": "Messagerie",
   "network.purpose.scans": "Numérisation",
+  "network.purpose.library": "Système de bibliothèque",
   "network.purpose.nextcloud": "Nextcloud",
   "cli.help.network.hosts": "Lister les hôtes à autoriser sur le pare-feu ou le proxy",
   "cli.help.network.test": "Essayer un proxy, le certificat d'un serveur web ou un autre serveur",

@@ -10,6 +10,7 @@ import { inTurns } from "../../../runtime/event-loop.ts";
 import { slipsFrom } from "../../../state/feature-levels.ts";
 import { type Language, say } from "../../../words/index.ts";
 import type { SkippedSlip, SlipOrder, SlipPreview } from "../routes/slips.ts";
+import { patronOf } from "../../../domain/people/patron.ts";
 
 /** Keeps a request within the time that clients wait. The same request again serves the rest. */
 const maxSlips = 4_000;
@@ -52,9 +53,11 @@ export async function planSlips(
       continue;
     }
     const replaces = reset.has(login) ? "password" : order.again ? "slip" : "nothing";
-    const hasDirectory = (user.sources ?? []).some(({ name }) =>
-      keepsPasswords(accounting.query({ name: "source", source: name })),
-    );
+    const hasDirectory =
+      patronOf(user) !== undefined ||
+      (user.sources ?? []).some(({ name }) =>
+        keepsPasswords(accounting.query({ name: "source", source: name })),
+      );
     const why = findSlipObstacle(user, { hasDirectory, byMail, replaces, now: clock.now() });
     if (why) skip(user, why);
     else fit.set(user.id, { user, replaces });

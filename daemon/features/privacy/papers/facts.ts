@@ -65,11 +65,14 @@ type ExchangeField =
 
 /** Lists the external systems that send personal data to the box or receive it. */
 function collectDataExchanges({ accounting, settings, clock }: Core): Pick<RegisterFacts, ExchangeField> {
-  const { mail, scans, clouds } = settings.config;
+  const { mail, scans, clouds, library } = settings.config;
   const { scanners, folder, cloudServers = [], recipients = [] } = accounting.query({ name: "scanning" });
   const server = folder && listFolderServers(folder).join(", ");
   return {
-    directories: accounting.query({ name: "sources" }).map(({ name, title = name }) => title),
+    directories: [
+      ...accounting.query({ name: "sources" }).map(({ name, title = name }) => title),
+      ...(library.url ? [formatNameWithHost("Système de la bibliothèque", library.url)] : []),
+    ],
     signInServices: accounting
       .query({ name: "providers" })
       .filter(({ offered }) => offered)
@@ -98,7 +101,7 @@ function collectDataExchanges({ accounting, settings, clock }: Core): Pick<Regis
 }
 
 function listUnencryptedChannels({ settings, addresses }: PrivacyContext): readonly string[] {
-  const { listen, mail, mailToPrint, scans } = settings.config;
+  const { listen, mail, mailToPrint, scans, library } = settings.config;
   const channels: readonly (readonly [boolean, string])[] = [
     [listen.plainIpp && addresses().ipps !== undefined, "Envoi par IPP accepté sans TLS"],
     [listen.lpd !== undefined, "Envoi par LPD activé"],
@@ -107,6 +110,7 @@ function listUnencryptedChannels({ settings, addresses }: PrivacyContext): reado
       mailToPrint.listen !== undefined && !mailToPrint.onlyEncrypted,
       "Documents acceptés par e-mail sans chiffrement",
     ],
+    [library.url?.startsWith("sip2:") ?? false, "PIN des lecteurs vérifiés par SIP2 sans TLS"],
     [scans.ftp !== undefined, "Numérisations reçues par FTP"],
     [
       [mail, mail.second, mail.third].some(({ server, encryption }) => server && encryption === "none"),

@@ -31,6 +31,7 @@ export const settingPlaces = {
   "settings.group.network": "Names and proxy",
   "settings.group.ports": "Ports and encryption",
   "settings.group.mail-to-print": "Print by mail",
+  "settings.group.library": "Library system",
   "settings.group.guests": "Guests",
   "settings.group.scans": "Keeping scans",
   "settings.group.updates": "Update server",

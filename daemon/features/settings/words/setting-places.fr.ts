@@ -34,6 +34,7 @@ export const settingPlaces: Translation<typeof english> = {
   "settings.group.network": "Noms et proxy",
   "settings.group.ports": "Ports et chiffrement",
   "settings.group.mail-to-print": "Impression par e-mail",
+  "settings.group.library": "Système de bibliothèque",
   "settings.group.guests": "Invités",
   "settings.group.scans": "Garde des numérisations",
   "settings.group.updates": "Serveur de mises à jour",

@@ -1,7 +1,7 @@
 // Routes by which a browser signs in and out.
 import { z } from "zod";
 import { permissions } from "../../../domain/access/role-permissions.ts";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { done, typedLogin } from "../../../http/schemas/shapes.ts";
 import { assertion } from "./passkey-shapes.ts";
 
@@ -122,7 +122,18 @@ export const sessionRoutes = defineRoutes("session", {
     },
     who: "anyone",
     permission: "none",
-    answer: z.object({ services: z.array(z.object({ name: z.string(), title: z.string() })) }),
+    answer: z.object({
+      services: z.array(z.object({ name: z.string(), title: z.string() })),
+      libraryCards: z
+        .literal(true)
+        .exactOptional()
+        .meta(
+          note(
+            "set if patrons sign in with barcode and PIN",
+            "présent si les lecteurs se connectent par code-barres et PIN",
+          ),
+        ),
+    }),
   },
   "GET /api/v1/session": {
     summary: { en: "The current session and its user", fr: "La session en cours et son utilisateur" },

@@ -48,6 +48,7 @@ import {
 } from "../limits/rights-and-print-rules.ts";
 import { planStampedWay } from "./watermarks.ts";
 import { toSizeFields } from "./size-agreement.ts";
+import { refuseIfBlocked } from "../../../domain/people/patron.ts";
 
 export interface PricedJob extends PricedPages {
   /** The ticket as this printer will print it. A monochrome printer prints and charges in black. */
@@ -219,7 +220,7 @@ function payerOf(view: TimedReader, job: Job, queue: Queue): User | Refusal | un
   if (job.sender.user === undefined)
     return queue.mode === "tracked" ? undefined : refuse("account-info-needed");
   const user = view.get(keys.user(job.sender.user));
-  return user && isUserActive(user, view.at) ? user : refuse("account-closed");
+  return user && isUserActive(user, view.at) ? (refuseIfBlocked(user) ?? user) : refuse("account-closed");
 }
 
 /**

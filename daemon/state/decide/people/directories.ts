@@ -340,6 +340,7 @@ function findSyncedUser(
   if (
     !localUser ||
     localUser.login !== login ||
+    localUser.patron !== undefined ||
     localUser.sources?.some(({ name }) => view.get(keys.source(name)))
   )
     return undefined;

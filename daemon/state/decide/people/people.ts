@@ -133,8 +133,8 @@ function addUser(command: Command<"add-user">, view: View): User | Refusal {
   return user;
 }
 
-function createUser(
-  command: Command<"add-user" | "claim-box">,
+export function createUser(
+  command: Pick<Command<"add-user">, "user" | "login" | "displayName">,
   view: View,
   extraFields: Pick<User, "limited"> & Partial<User>,
 ): User | Refusal {

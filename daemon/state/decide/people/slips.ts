@@ -28,6 +28,7 @@ import {
   usualRules,
 } from "../command-table.ts";
 import { findOpenUser } from "../users.ts";
+import { patronOf } from "../../../domain/people/patron.ts";
 
 export interface SlipCommands {
   /**
@@ -61,8 +62,9 @@ export const slipCommands: CommandTable<SlipCommands> = {
 
 type Command<N extends keyof SlipCommands> = CommandOf<SlipCommands, N>;
 
-const hasDirectory = (view: View, { sources = [] }: User): boolean =>
-  sources.some(({ name }) => keepsPasswords(view.get(keys.source(name))));
+const hasDirectory = (view: View, user: User): boolean =>
+  patronOf(user) !== undefined ||
+  (user.sources ?? []).some(({ name }) => keepsPasswords(view.get(keys.source(name))));
 
 function giveSlip(command: Command<"give-slip">, view: View): User | Refusal {
   const before = findOpenUser(view, command.user);

@@ -233,6 +233,10 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
     "nobody there",
     { provider: "cas" as ProviderName, version: 1, outcome: { problem: "unreachable", told: "" } },
   ],
+  "record-patron": [
+    "nobody there",
+    { user: "u-patron" as UserId, displayName: "Ada", patron: { barcode: "2100" } },
+  ],
   "record-sign-in": [
     "nobody there",
     { signIn: { id: "s", proof: "p", provider: "cas" as ProviderName, named: "amelie" }, over: [] },

@@ -1,0 +1,59 @@
+// Checks a patron's PIN at the library system, and against the remembered one while that system is down.
+import type { Config } from "../../../../config/index.ts";
+import { normalizeLogin } from "../../../domain/people/login.ts";
+import { isBarcode, patronOf, refuseIfBlocked } from "../../../domain/people/patron.ts";
+import type { User } from "../../../domain/people/user.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { hourMs } from "../../../domain/time-units.ts";
+import type { DirectoryPasswords } from "../directory-passwords.ts";
+import type { Library } from "./library-system.ts";
+
+export interface PatronPins {
+  /** Returns the barcode to ask about for what was typed, which names `user` or nobody. Undefined for other users. */
+  barcodeOf(user: User | undefined, typed: string): string | undefined;
+  /** Returns undefined for a wrong barcode or PIN. */
+  check(user: User | undefined, barcode: string, pin: string): Promise<User | Refusal | undefined>;
+  /** Refuses a blocked patron who signs in with a card or code of the box's own. */
+  checkStanding(user: User): Promise<Refusal | undefined>;
+}
+
+export function createPatronPins(
+  config: Pick<Config, "library">,
+  library: Library,
+  passwords: Pick<DirectoryPasswords, "isRemembered" | "remember" | "forget" | "hasRecent">,
+): PatronPins {
+  const barcodeOf: PatronPins["barcodeOf"] = (user, typed) => {
+    if (config.library.url === undefined) return undefined;
+    if (!user) return isBarcode(typed) ? typed : undefined;
+    const patron = patronOf(user);
+    // The desk enters the barcode of a replacement card as a further login.
+    return patron && (user.logins?.includes(normalizeLogin(typed)) ? typed : patron.barcode);
+  };
+  return {
+    barcodeOf,
+    async check(user, barcode, pin) {
+      const isRemembered = await passwords.isRemembered(user, pin);
+      const verdict = await library.check({ barcode, pin, isRemembered });
+      if (verdict === "away") {
+        if (!user || !passwords.hasRecent(user, config.library.graceHours * hourMs))
+          return refuse("library-away");
+        return isRemembered ? (refuseIfBlocked(user) ?? user) : undefined;
+      }
+      if (typeof verdict !== "string" && !isRefusal(verdict)) {
+        await passwords.remember(verdict, pin);
+        return verdict;
+      }
+      // A slip of the finger, or a stranger's guess, says nothing against the remembered PIN.
+      if (user && (verdict !== "wrong" || isRemembered)) passwords.forget(user.id);
+      return typeof verdict === "string" ? undefined : verdict;
+    },
+    async checkStanding(user) {
+      const barcode = barcodeOf(user, user.login);
+      if (barcode === undefined) return undefined;
+      const verdict = await library.check({ barcode });
+      if (verdict === "away") return refuseIfBlocked(user);
+      if (typeof verdict === "string") return refuse("patron-blocked");
+      return isRefusal(verdict) ? verdict : undefined;
+    },
+  };
+}

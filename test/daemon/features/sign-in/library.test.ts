@@ -1,0 +1,290 @@
+// Tests how patrons sign in, with the real decisions and a library system on a socket.
+import assert from "node:assert/strict";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { type Config, defaultConfig } from "../../../../config/index.ts";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
+import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
+import { deriveUserId } from "../../../../daemon/features/directories/sources/person-id.ts";
+import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
+import { DirectoryPasswords } from "../../../../daemon/features/sign-in/directory-passwords.ts";
+import {
+  LibrarySystem,
+  librarySilenceMs,
+} from "../../../../daemon/features/sign-in/library/library-system.ts";
+import { createPatronPins } from "../../../../daemon/features/sign-in/library/patron-pins.ts";
+import { libraryTimeoutMs } from "../../../../daemon/features/sign-in/library/sip-connection.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
+import { setSiteAuthorities } from "../../../../daemon/runtime/outgoing/site-authorities.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
+import { People } from "../../../../daemon/state/people.ts";
+import { answerQuery } from "../../../../daemon/state/queries.ts";
+import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { partial } from "../../../fakes/partial.ts";
+import { createSelfSigned } from "../../../fakes/clouds/self-signed.ts";
+import {
+  type FakeLibrary,
+  type FakePatron,
+  sipAccount,
+  startLibrarySystem,
+} from "../../../fakes/library-system.ts";
+import {
+  acceptTestJob,
+  amelie,
+  buildDocumentFacts,
+  createSchool,
+  hall,
+  jobOf,
+  operator,
+} from "../../state/school.ts";
+import { box, type World } from "../../state/world.ts";
+
+const barcode = "21234000012345";
+const secrets = {
+  hashSecret: async (text: string) => tokenHash(text),
+  verifySecret: async (text: string, hash: string | undefined) => hash === tokenHash(text),
+  tokenHash,
+  mac: tokenHash,
+  cardIndexes: (number: string) => [number],
+  codeIndexes: () => [],
+  bucket: () => "00",
+};
+const nameOf = (outcome: User | Refusal): string => (isRefusal(outcome) ? outcome.refused : outcome.name);
+
+const readerOf = ({ reader }: World): StateReader =>
+  partial<StateReader>({ ...reader, domains: "any", engines: [], people: new People(reader).index });
+
+async function setUp(t: TestContext, dialect: FakeLibrary["dialect"] = "sipserver") {
+  const zoe: FakePatron = { barcode, name: "Zoé Lang", pin: "4711", category: "Adult", internalId: "77" };
+  const server = await startLibrarySystem({ dialect, patrons: [zoe] });
+  const data = await mkdtemp(join(tmpdir(), "quoin-library-"));
+  const world = createSchool();
+  const clock = new ManualClock(world.now);
+  const accounting: Pick<Accounting, "query" | "execute"> = {
+    query: (query) => answerQuery(query, readerOf(world)),
+    execute: async (command) => world.execute(command),
+  };
+  const config: { library: Config["library"] } = {
+    library: { ...defaultConfig.library, ...sipAccount, url: server.url },
+  };
+  const guard = new Guard();
+  const parts = { accounting, secrets, clock, config, guard, data, box, deriveUserId, random: systemRandom };
+  const passwords = await DirectoryPasswords.open({ ...parts, directories: { check: async () => "none" } });
+  t.after(async () => {
+    await Promise.all([server.close(), passwords.written]);
+    await rm(data, { recursive: true });
+  });
+  const log = createLog({ level: "error" });
+  const library = new LibrarySystem({ ...parts, log, zone: "UTC", newId: () => `u-${world.revision}` });
+  const patrons = createPatronPins(config, library, passwords);
+  const signIn = createSignIn({ ...parts, patrons, recordSecurityEvent: () => undefined });
+  return {
+    ...{ zoe, server, world, clock, library, signIn, guard },
+    set: (change: Partial<Config["library"]>) => Object.assign(config.library, change),
+    enter: async (login = barcode, pin = "4711") =>
+      nameOf(await signIn.byPassword(login, pin, { at: "sign-in-page", address: "192.0.2.1" })),
+    account: (login = barcode) =>
+      accounting.query({ name: "user-by-login", login }) ?? assert.fail("no account"),
+  };
+}
+
+for (const dialect of ["sipserver", "koha"] as const)
+  test(`${dialect}: only the right PIN makes an account, which keeps no more than it needs`, async (t) => {
+    const { enter, account, world, zoe, server } = await setUp(t, dialect);
+    assert.equal(await enter(barcode, "0000"), "sign-in-failed");
+    assert.equal(await enter("29999"), "sign-in-failed");
+    assert.throws(() => account());
+    assert.deepEqual(await Promise.all([enter(), enter("2 1234 00001 2345")]), ["Zoé Lang", "Zoé Lang"]);
+    assert.deepEqual([account().groups, account().limited], [["Adult"], true]);
+    assert.doesNotMatch(
+      JSON.stringify([...world.records, world.rows]),
+      /Mill Lane|19640925|home\.example|4711/,
+    );
+    const [revision, requests] = [world.revision, server.requests.length];
+    await enter();
+    assert.deepEqual([world.revision, server.requests.length], [revision, requests + 2]);
+    world.must({
+      name: "change-user",
+      by: operator,
+      user: account().id,
+      change: { groups: ["Adult", "Club"] },
+    });
+    zoe.category = "Senior";
+    await enter();
+    assert.deepEqual(account().groups, ["Club", "Senior"]);
+    assert.deepEqual(world.breaches(), []);
+  });
+
+test("an empty PIN, a bar or a line's end is never sent, and wrong tries lock the barcode", async (t) => {
+  const { enter, server } = await setUp(t, "koha");
+  for (const login of [`${barcode}|AD4711`, `${barcode}\r99`])
+    assert.equal(await enter(login), "sign-in-failed");
+  for (const pin of ["", " ", "4711|", "4711\r", "47\n11"])
+    assert.equal(await enter(barcode, pin), "sign-in-failed");
+  assert.equal(await enter("2 1234000012345"), "locked");
+  assert.deepEqual(server.requests, []);
+});
+
+test("a system that begins to call any PIN right lets no stranger in", async (t) => {
+  const { enter, zoe } = await setUp(t);
+  await enter();
+  delete zoe.pin;
+  assert.equal(await enter(barcode, "0000"), "patron-without-pin");
+});
+
+test("a wrong answer signs nobody in, and is named", async (t) => {
+  const { enter, server, library } = await setUp(t);
+  const changes = [
+    [barcode, "21234000099999", "other-patron"],
+    ["CQY|", "", "pin-unchecked"],
+    ["CQY|", "CQY|CQN|", "garbled"],
+    [/^.*$/, "96", "garbled"],
+    ["Mill", "x".repeat(100_000), "garbled"],
+  ] as const;
+  for (const [from, to, problem] of changes) {
+    server.rewrite = (answer) => answer.replace(from, to);
+    assert.deepEqual([await enter(), library.lastProblem()], ["library-away", problem]);
+  }
+  server.rewrite = undefined;
+  server.send = (socket, bytes) => socket.write(String(bytes).replace("Lang", "Long"));
+  assert.deepEqual([await enter(), library.lastProblem()], ["library-away", "garbled"]);
+  server.send = (socket, bytes) => socket.end(bytes.subarray(0, -12));
+  assert.equal(await enter(), "library-away");
+  server.send = (socket, bytes) => socket.write(String(bytes).replace(/AY.AZ..../, ""));
+  assert.deepEqual([await enter(), library.lastProblem()], ["Zoé Lang", undefined]);
+});
+
+test("a name in Latin-1 is read, and Koha's user name is no barcode", async (t) => {
+  const { enter, server, zoe, library } = await setUp(t, "koha");
+  server.encoding = "latin1";
+  zoe.userId = "zlang";
+  assert.equal(await enter(), "Zoé Lang");
+  assert.deepEqual([await enter("zlang"), library.lastProblem()], ["sign-in-failed", undefined]);
+});
+
+test("while the system is silent, a patron who was here goes on for a while", async (t) => {
+  const { enter, server, clock, set } = await setUp(t);
+  set({ graceHours: 1 });
+  await enter();
+  await enter(barcode, "4712");
+  server.send = () => clock.advance(libraryTimeoutMs);
+  assert.equal(await enter(), "Zoé Lang");
+  const requests = server.requests.length;
+  assert.equal(await enter(barcode, "0000"), "sign-in-failed");
+  assert.equal(await enter("29999"), "library-away");
+  assert.equal(server.requests.length, requests);
+  clock.advance(3_600_000);
+  assert.equal(await enter(), "library-away");
+  server.send = undefined;
+  clock.advance(librarySilenceMs);
+  assert.equal(await enter(), "Zoé Lang");
+});
+
+test("a PIN that the library has refused does not come back in an outage", async (t) => {
+  const { enter, server, zoe } = await setUp(t);
+  await enter();
+  zoe.pin = "9999";
+  assert.equal(await enter(), "sign-in-failed");
+  await server.close();
+  assert.equal(await enter(), "library-away");
+});
+
+test("each block stops a patron only if the library says so", async (t) => {
+  const { enter, zoe, set } = await setUp(t);
+  const blocks = [
+    ["stopBarred", { flags: "YYYY" }],
+    ["stopLost", { flags: "    Y" }],
+    ["stopOverdue", { flags: "      Y" }],
+    ["stopOwing", { flags: "           Y" }],
+    ["stopExpired", { expires: "19691231" }],
+  ] as const;
+  for (const [setting, state] of blocks) {
+    Object.assign(zoe, state);
+    set({ [setting]: true });
+    assert.equal(await enter(), "patron-blocked", setting);
+    set({ [setting]: false });
+    assert.equal(await enter(), "Zoé Lang", setting);
+  }
+});
+
+test("a block also stops a badge and a waiting document, and holds in an outage", async (t) => {
+  const { enter, zoe, world, account, signIn, server } = await setUp(t);
+  await enter();
+  const user = account().id;
+  world.must({ name: "add-card", by: operator, user, index: "C0FFEE" });
+  const job = jobOf("j1", buildDocumentFacts(1));
+  acceptTestJob(world, { ...job, sender: { ...job.sender, user } });
+  assert.equal(nameOf(await signIn.byCard("C0FFEE", "hall")), "Zoé Lang");
+  zoe.flags = "    Y";
+  assert.equal(nameOf(await signIn.byCard("C0FFEE", "hall")), "patron-blocked");
+  assert.partialDeepStrictEqual(answerQuery({ name: "quote", job: job.id, printer: hall }, readerOf(world)), {
+    refused: "patron-blocked",
+  });
+  await server.close();
+  assert.equal(await enter(), "patron-blocked");
+});
+
+test("the library opens no account of somebody else, and none with a role", async (t) => {
+  const { enter, server, world, account, signIn } = await setUp(t);
+  server.patrons.push({ barcode: "amelie", name: account("amelie").name, pin: "4711" });
+  assert.equal(await enter("amelie"), "sign-in-failed");
+  assert.deepEqual(server.requests, []);
+  await enter();
+  world.must({ name: "add-card", by: operator, user: amelie, index: barcode });
+  assert.equal(nameOf(await signIn.byCard(barcode, "hall")), account("amelie").name);
+  world.must({ name: "change-user", by: operator, user: account().id, change: { roles: ["administrator"] } });
+  assert.equal(await enter(), "sign-in-failed");
+});
+
+for (const dialect of ["sipserver", "koha"] as const)
+  test(`${dialect}: an account follows its patron to a new card, and not the card to a new patron`, async (t) => {
+    const { enter, zoe, world, account } = await setUp(t, dialect);
+    await enter();
+    const { id: user } = account();
+    zoe.barcode = "B200";
+    if (dialect === "koha")
+      world.must({ name: "change-user", by: operator, user, change: { logins: ["B200"] } });
+    assert.deepEqual(
+      [await enter("B200"), await enter("b200"), account("b200").id],
+      ["Zoé Lang", "Zoé Lang", user],
+    );
+    assert.throws(() => account());
+    const holder = { ...zoe };
+    Object.assign(zoe, { name: "Hugo Roy", internalId: "78" });
+    assert.equal(await enter("B200"), "patron-taken");
+    world.must({ name: "close-user", by: operator, user, jobs: [], reason: "left" });
+    Object.assign(zoe, holder);
+    assert.equal(await enter("B200"), "account-closed");
+    Object.assign(zoe, { name: "Hugo Roy", internalId: "78" });
+    assert.equal(await enter("B200"), "Hugo Roy");
+    assert.notEqual(account("b200").id, user);
+  });
+
+test("the test names a wrong account, a port of the box and a certificate that is not trusted", async (t) => {
+  const { library, set, enter, guard, server } = await setUp(t);
+  assert.equal(await library.test(), undefined);
+  set({ password: "other" });
+  assert.equal(await library.test(), "account");
+  guard.addOwnPorts([Number(new URL(server.url).port)]);
+  assert.partialDeepStrictEqual(await library.test(), { problem: "address-blocked" });
+  const identity = createSelfSigned("ec", ["localhost"]);
+  const secure = await startLibrarySystem(server, identity);
+  t.after(() => secure.close());
+  set({ ...sipAccount, url: secure.url });
+  assert.partialDeepStrictEqual(await library.test(), { problem: "authority-unknown" });
+  setSiteAuthorities([identity.cert]);
+  t.after(() => setSiteAuthorities([]));
+  set({ url: secure.url.replace("localhost", "127.0.0.1") });
+  assert.partialDeepStrictEqual(await library.test(), { problem: "certificate-name" });
+  assert.deepEqual(secure.requests, []);
+  set({ url: secure.url });
+  assert.equal(await enter(), "Zoé Lang");
+  await secure.close();
+  assert.partialDeepStrictEqual(await library.test(), { problem: "refused" });
+});

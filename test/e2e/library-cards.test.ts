@@ -1,0 +1,44 @@
+// Tests library cards at a whole box: the command, the terminal, and what the box reports of an outage.
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { sipAccount, startLibrarySystem } from "../fakes/library-system.ts";
+import { fetchUser, pressKeys, startHall, tapCard, waitForScreen } from "./hall.ts";
+
+test("a barcode that is typed or scanned signs in with its PIN, also while the library system is down", async (t) => {
+  const { box } = await startHall(t);
+  const typed = { barcode: "21234000012345", name: "Zoé Lang", pin: "4711", category: "Adult" };
+  const scanned = { barcode: "21234000054321", name: "Hugo Roy", pin: "0815" };
+  const library = await startLibrarySystem({ dialect: "koha", patrons: [typed, scanned] });
+  t.after(() => library.close());
+  const file = join(box.data, "sip-password");
+  await writeFile(file, `${sipAccount.password}\n`);
+  const account = [
+    "--institution",
+    sipAccount.institution,
+    "--user",
+    sipAccount.user,
+    "--password-file",
+    file,
+  ];
+  await box.quoin("library", "set", "--url", library.url, ...account);
+  const finishWithPin = async ({ pin, name }: typeof scanned): Promise<void> => {
+    await waitForScreen(box, /Library card\?/);
+    await pressKeys(box, `${pin}#`);
+    await waitForScreen(box, new RegExp(name.slice(0, 3)));
+  };
+  await pressKeys(box, `${typed.barcode}#`);
+  await finishWithPin(typed);
+  assert.deepEqual((await fetchUser(box, typed.barcode)).groups, ["Adult"]);
+  await tapCard(box, scanned.barcode);
+  await finishWithPin(scanned);
+
+  await library.close();
+  await tapCard(box, typed.barcode);
+  await finishWithPin(typed);
+  const { findings } = await box.client.call("GET /api/v1/findings", {});
+  assert.match(findings.find(({ code }) => code === "library-away")?.remedy ?? "", /127\.0\.0\.1/);
+  const values = { "library.url": library.url.replace("127.0.0.1", "localhost") };
+  await assert.rejects(box.client.call("PATCH /api/v1/settings", { body: { values } }), /again/);
+});

@@ -1,0 +1,38 @@
+// Tests library cards at an observer of a real cluster, which has no password for the library system.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sipAccount, startLibrarySystem } from "../../fakes/library-system.ts";
+import { proxyLinks } from "../../rig/proxies.ts";
+import { Site, until } from "../../rig/site.ts";
+import { needs } from "../../setup/tools.ts";
+import { ApiBrowser } from "../api-browser.ts";
+
+test("a new patron signs in at an observer, and goes on there while the library system is down", {
+  skip: needs("etcd"),
+  timeout: 300_000,
+}, async (t) => {
+  const library = await startLibrarySystem({
+    dialect: "koha",
+    patrons: [{ barcode: "2100", name: "Zoé Lang", pin: "4711" }],
+  });
+  t.after(() => library.close());
+  await using site = await Site.start({ boxes: 2, links: proxyLinks() });
+  await site.formCluster(1);
+  const settings = Object.entries({ url: library.url, ...sipAccount });
+  await site
+    .running(0)
+    .quoin("settings", "set", ...settings.map(([name, value]) => `library.${name}=${value}`));
+  const observer = site.running(1);
+  await until(
+    async () => (await observer.client.call("GET /api/v1/session/services", {})).libraryCards,
+    "the observer has the address",
+  );
+  const enter = (login: string, password: string): Promise<string> =>
+    new ApiBrowser(observer).signIn(login, { password });
+  assert.equal(await enter("2100", "0000"), "sign-in-failed");
+  assert.equal(await enter("2100", "4711"), "done");
+  assert.partialDeepStrictEqual(await observer.quoin("library", "test"), { test: { passed: true } });
+  await library.close();
+  assert.equal(await enter("2100", "4711"), "done");
+  assert.equal(await enter("2200", "4711"), "library-away");
+});
