@@ -64,7 +64,7 @@ export const signIn: Translation<typeof english> = {
   "cli.help.library.show": "Affiche ses réglages",
   "cli.help.library.test": "Teste la connexion et le compte",
   "cli.help.library.remove": "Arrête la connexion par carte de bibliothèque",
-  "cli.option.library-url": "sip2s://HÔTE:PORT, ou sip2://HÔTE:PORT sans TLS",
+  "cli.option.library-url": "sip2s://hôte:port, ou sip2://hôte:port sans TLS",
   "cli.option.library-institution": "code de la bibliothèque dans ce système",
   "cli.option.library-user": "compte SIP2 du boîtier",
   "cli.option.library-blocks": "ce qui empêche d'imprimer : lost,expired,barred,overdue,owing ou none",

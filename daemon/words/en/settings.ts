@@ -235,7 +235,7 @@ export const settings = {
     label: "SIP2 password",
     what: "It goes only to this address. Once saved, it isn't shown.",
   },
-  "library.stopLost": { label: "Refuse lost cards", what: "Whoever finds one can't spend its credit." },
+  "library.stopLost": { label: "Refuse lost cards", what: "A finder can't spend its credit." },
   "library.stopExpired": {
     label: "Refuse expired cards",
     what: "Only if the library system sends the date.",

@@ -29,9 +29,9 @@ export const services = {
   "patrons.encrypted": "encrypted",
   "patrons.unencrypted": "unencrypted",
   "patrons.problem.account": "The library system refuses the SIP2 account. Check its name and password.",
-  "patrons.problem.offline": "The library system says that it is offline. Ask whoever runs it.",
+  "patrons.problem.offline": "The library system says that it is offline. Ask its provider.",
   "patrons.problem.garbled": "The answer is damaged, or isn't SIP2. Check the port, and whether it uses TLS.",
-  "patrons.problem.other-patron": "The library system answered about another card. Tell whoever runs it.",
+  "patrons.problem.other-patron": "The library system answered about another card. Tell its provider.",
   "patrons.problem.pin-unchecked":
     "The library system doesn't say whether a PIN is right. Have it send the field CQ.",
   "patrons.problem.cut-off": "This box asks through the other boxes, and reaches none. Check its network.",

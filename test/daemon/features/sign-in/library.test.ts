@@ -22,6 +22,7 @@ import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
 import { setSiteAuthorities } from "../../../../daemon/runtime/outgoing/site-authorities.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
+import { priceRelease } from "../../../../daemon/state/decide/jobs/payer-and-print-checks.ts";
 import { People } from "../../../../daemon/state/people.ts";
 import { answerQuery } from "../../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../../daemon/state/reader.ts";
@@ -34,15 +35,7 @@ import {
   sipAccount,
   startLibrarySystem,
 } from "../../../fakes/library-system.ts";
-import {
-  acceptTestJob,
-  amelie,
-  buildDocumentFacts,
-  createSchool,
-  hall,
-  jobOf,
-  operator,
-} from "../../state/school.ts";
+import { amelie, buildDocumentFacts, createSchool, hall, jobOf, operator } from "../../state/school.ts";
 import { box, type World } from "../../state/world.ts";
 
 const barcode = "21234000012345";
@@ -58,7 +51,7 @@ const secrets = {
 const nameOf = (outcome: User | Refusal): string => (isRefusal(outcome) ? outcome.refused : outcome.name);
 
 const readerOf = ({ reader }: World): StateReader =>
-  partial<StateReader>({ ...reader, domains: "any", engines: [], people: new People(reader).index });
+  partial<StateReader>({ ...reader, domains: "any", people: new People(reader).index });
 
 async function setUp(t: TestContext, dialect: FakeLibrary["dialect"] = "sipserver") {
   const zoe: FakePatron = { barcode, name: "Zoé Lang", pin: "4711", category: "Adult", internalId: "77" };
@@ -219,13 +212,15 @@ test("a block also stops a badge and a waiting document, and holds in an outage"
   const user = account().id;
   world.must({ name: "add-card", by: operator, user, index: "C0FFEE" });
   const job = jobOf("j1", buildDocumentFacts(1));
-  acceptTestJob(world, { ...job, sender: { ...job.sender, user } });
   assert.equal(nameOf(await signIn.byCard("C0FFEE", "hall")), "Zoé Lang");
   zoe.flags = "    Y";
   assert.equal(nameOf(await signIn.byCard("C0FFEE", "hall")), "patron-blocked");
-  assert.partialDeepStrictEqual(answerQuery({ name: "quote", job: job.id, printer: hall }, readerOf(world)), {
-    refused: "patron-blocked",
-  });
+  assert.partialDeepStrictEqual(
+    priceRelease(world.reader, { ...job, sender: { ...job.sender, user } }, hall, job.ticket),
+    {
+      refused: "patron-blocked",
+    },
+  );
   await server.close();
   assert.equal(await enter(), "patron-blocked");
 });
