@@ -48,11 +48,11 @@ async function sendRaw(port: number, ...pieces: readonly (string | Uint8Array)[]
   return socket;
 }
 
-/** Reads everything from the socket until it closes. */
+/** Reads everything from the socket until it closes. A server that hangs up on unread bytes resets it. */
 async function readUntilClosed(socket: Socket): Promise<string> {
   let text = "";
   socket.on("data", (chunk) => (text += chunk.toString("latin1")));
-  if (!socket.closed) await once(socket, "close");
+  if (!socket.closed) await new Promise((resolve) => socket.once("close", resolve));
   return text;
 }
 
