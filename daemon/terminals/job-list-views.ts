@@ -209,7 +209,6 @@ export function orderView(
   const payable = affordableRows(visit, rows);
   const missing = missingCreditFor(visit, rows);
   const compared = rows.length > 0 ? rows : visit.rows;
-  const going = payable.length > 0 ? payable : compared.slice(0, 1);
   return {
     rows: rows.map(rowView(visit)),
     count: payable.length,
@@ -217,9 +216,6 @@ export function orderView(
     total: totalPriceOf(payable),
     ...(missing > 0 ? { missing } : {}),
     repriced: wasRecentlyRepriced(visit, now),
-    at: printers.filter((printer) =>
-      going.length > 0 ? going.some((row) => offerOf(row)?.printer === printer) : printer === visit.printer,
-    ),
     printers: printers.map((printer) => priceAtPrinter(compared, printer)),
   };
 }

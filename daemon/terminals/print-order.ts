@@ -31,6 +31,13 @@ export function rowsToPrint(state: OrderingState): readonly Row[] {
   return rows.filter(({ chosen, job }) => chosen || (rows.length === 1 && !isSentTwice(job)));
 }
 
+/** Lists the printers that these jobs would go to. Without any, it is that of the first job in the list. */
+export function listDestinations(visit: UserSession, rows: readonly Row[]): readonly PrinterName[] {
+  const going = rows.some(priceOf) ? rows.filter(priceOf) : [...rows, ...visit.rows].slice(0, 1);
+  if (going.length === 0) return visit.printer ? [visit.printer] : [];
+  return [...new Set(going.flatMap((row) => offerOf(row)?.printer ?? []))];
+}
+
 /** Moves every job to the printer that the user chose, also those that arrive later. */
 export function atPrinter(visit: UserSession, printer: PrinterName): UserSession {
   const rows = visit.rows.map(({ instead: _, ...row }): Row => {

@@ -38,6 +38,8 @@ export interface Header {
   readonly copied?: CopierSessionTotals;
   /** Present on the screens from which a touch prints. */
   readonly order?: OrderView;
+  /** The printers that the open or selected jobs would go to. */
+  readonly at?: readonly PrinterName[];
 }
 
 /** What the print key of a touch screen is about. */
@@ -49,8 +51,6 @@ export interface OrderView {
   readonly total: Money;
   readonly missing?: Money;
   readonly repriced: boolean;
-  /** The printers that the jobs would go to. */
-  readonly at: readonly PrinterName[];
   readonly printers: readonly PrinterChoice[];
 }
 
@@ -342,6 +342,8 @@ export type Screen =
       readonly title: string;
       readonly copies?: true;
       readonly text: string;
+      /** The price at which a yes prints. */
+      readonly price?: Money;
       readonly choices?: readonly string[];
       readonly total?: number;
       readonly search?: string;

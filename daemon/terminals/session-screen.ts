@@ -1,7 +1,7 @@
 // Turns the state of a session into a screen. PURE.
 
 import { sumBy } from "../domain/sum.ts";
-import { isOrdering, listPrintersForRest, rowsToPrint } from "./print-order.ts";
+import { isOrdering, listDestinations, listPrintersForRest, rowsToPrint } from "./print-order.ts";
 import { resumeQuestionOf } from "./rest-transitions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { defined } from "../domain/defined.ts";
@@ -173,6 +173,7 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
         state: "question",
         title: titleFor(visit.person, state.order.title),
         text: state.text,
+        ...defined({ price: state.order.shown }),
         ...choicesIn(state),
         ...header,
       };
@@ -306,6 +307,7 @@ function headerOf(visit: UserSession, rows: readonly Row[]): Header {
   const debt = (visit.userCredit?.limited && visit.userCredit.debt) || undefined;
   return {
     person: visit.person.name,
+    at: listDestinations(visit, rows),
     ...defined({ credit, debt, coins: visit.coins, cards: visit.cards, copied: visit.copied }),
   };
 }

@@ -3,13 +3,8 @@ import { defaultRightsGroup } from "../domain/limits/access-right.ts";
 import { defined } from "../domain/defined.ts";
 import { money } from "../domain/money/money.ts";
 import type { Quote } from "../domain/jobs/price.ts";
-import { type Refusal, refuse } from "../domain/refusal.ts";
-import {
-  isShortage,
-  type ReleaseChange,
-  type ReleaseStep,
-  type WayOut,
-} from "../domain/jobs/release-step.ts";
+import { refuse } from "../domain/refusal.ts";
+import type { ReleaseChange, ReleaseStep, WayOut } from "../domain/jobs/release-step.ts";
 import { formatMoney } from "./format.ts";
 import { purseLabel } from "./purses.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
@@ -68,13 +63,6 @@ function formatFacts(language: Language, facts: Facts, currency: string): Record
   }
   return values;
 }
-
-/**
- * Returns what the print button says in place of a price when the job is refused. It says nothing for a lack of
- * quota or budget, which has its own sentence beside the button.
- */
-export const refusedButtonNote = (language: Language, refusal: Refusal): string | undefined =>
-  isShortage(refusal) ? undefined : fill(language, "screen.impossible", {});
 
 /** Returns what a button for this way out says. */
 export function wayLabel(language: Language, way: ReleaseChange, currency: string): string {

@@ -111,7 +111,7 @@ test("printing at the touch screen takes two taps after the card, even if anothe
   await picture("clicks-kiosk-list");
   await page.evaluate(countPresses);
   await row.click();
-  await page.getByRole("button", { name: /Imprimer 1 document.*0,30/ }).click();
+  await page.getByRole("button", { name: /Imprimer 3 pages.*0,30/ }).click();
   assert.equal(await page.evaluate(pressesSoFar), 2);
   await picture("clicks-kiosk");
   const [ended] = await waitForEndedJobs(box);

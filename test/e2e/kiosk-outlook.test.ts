@@ -54,7 +54,7 @@ test("the touch screen warns of a jam before confirmation, and suggests a nearby
   for (const { size, language, scheme } of isSweep ? looks : looks.slice(0, 1)) {
     const name = `${size.width}-${language}-${scheme}`;
     const en = language === "en";
-    const { page, shows, showsAgain, press, card } = await openKioskScreen(t, box, {
+    const { page, shows, showsAgain, press, pick, card } = await openKioskScreen(t, box, {
       size,
       language,
       scheme,
@@ -73,25 +73,26 @@ test("the touch screen warns of a jam before confirmation, and suggests a nearby
       .waitFor();
     await shows(en ? "2 documents to print" : "2 documents à imprimer", `stopped-list-${name}`);
     await press(/Affiche/);
-    await press(en ? /Continue.*€0\.30/ : /Continuer.*0,30/);
     await page
       .getByText(en ? "salle has stopped: the paper is jammed." : "salle est arrêtée : bourrage de papier.")
       .waitFor();
     await page.getByText(en ? /^cdi, next to it, can print/ : /^cdi, juste à côté, peut/).waitFor();
-    await shows("Affiche", `stopped-job-${name}`);
-    await press(en ? /At cdi instead/ : /Plutôt sur cdi/);
+    await page.getByRole("button", { name: /^(Print|Imprimer) /, disabled: true }).waitFor();
+    await shows(/^2 documents/, `stopped-job-${name}`);
+    await press(/^salle/);
+    await press(/^cdi.*0.15/);
     await page.getByText(en ? "cdi prints in black only." : "cdi imprime seulement en noir.").waitFor();
-    await showsAgain("Affiche", `no-colour-${name}`);
-    await press(en ? "Back" : "Retour");
-    await press(en ? "Choose all" : "Tout choisir");
-    await press(en ? /Continue/ : /Continuer/);
-    await shows(en ? "2 documents to print" : "2 documents à imprimer", `stopped-basket-${name}`);
+    await showsAgain(/^2 documents/, `no-colour-${name}`);
+    await pick(en ? "Choose all" : "Tout choisir");
+    await press(/^cdi/);
+    await press(/^salle.*0.60/);
+    await page.getByText(en ? /salle has stopped/ : /salle est arrêtée/).waitFor();
+    await shows(/^2 documents/, `stopped-basket-${name}`);
     await hinder({});
     await page
       .getByText(en ? /salle has stopped/ : /salle est arrêtée/)
       .first()
       .waitFor({ state: "detached" });
-    await press(en ? "Back" : "Retour");
     await press(en ? "Leave" : "Quitter");
     await page.getByRole("heading", { name: en ? /Present your card/ : /Présentez votre carte/ }).waitFor();
   }
@@ -113,13 +114,10 @@ test("if a user leaves mid-print, the next user can sign in at once and the prin
       headers: { "quoin-csrf": "kiosk" },
     });
   await card();
-  await page
-    .getByText("0,30 €")
-    .nth(titles.length - 1)
-    .waitFor();
-  await press(/Tout imprimer/);
+  await page.getByText("0,30 €").first().waitFor();
+  await press("Tout choisir");
   await press(/Imprimer 18 pages/);
-  await page.getByRole("heading", { name: "Impression en cours" }).waitFor();
+  await page.getByRole("button", { name: "Arrêter" }).waitFor();
   // The user signs out before the printer stops, because signing out at a stopped printer would cancel and
   // refund her job.
   await press(/Quitter/);

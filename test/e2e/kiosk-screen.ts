@@ -5,7 +5,7 @@ import type { TestContext } from "node:test";
 import type { Locator, Page } from "playwright-core";
 import { leaveForRest } from "../runner/quick.ts";
 import { isSweep } from "../runner/sweeps.ts";
-import type { TestBox } from "./box-process.ts";
+import { type TestBox, until } from "./box-process.ts";
 import { openBrowser, openWindow, type WindowOptions } from "./browser.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { illegible, type Least } from "./illegible.mjs";
@@ -25,6 +25,11 @@ export interface Screen {
   /** Waits for an element. A failure reports what the terminal and the page show instead. */
   waitForElement(part: Locator): Promise<void>;
   press(name: string | RegExp): Promise<void>;
+  /** Turns the pages of the body until a button is in sight, and returns it. */
+  turnTo(name: string | RegExp): Promise<Locator>;
+  /** Like `press`, for a button that may be on another page. */
+  pick(name: string | RegExp): Promise<void>;
+  openOptions(title: RegExp): Promise<void>;
   card(number?: string): Promise<unknown>;
 }
 
@@ -83,12 +88,29 @@ export async function openKioskScreen(t: TestContext, box: TestBox, look: Screen
         .getByRole("button", { name: label })
         .click()
         .catch(missing(`${label} to press`)),
+    turnTo: (name) => turnTo(page, name),
+    pick: async (name) => (await turnTo(page, name)).click(),
+    openOptions: async (title) =>
+      (await turnTo(page, title)).locator("..").getByRole("button").last().click(),
     card: (number = "C0FFEE") =>
       box.client.call("POST /api/v1/terminals/{terminal}/card", {
         params: { terminal: "hall" },
         body: { number },
       }),
   };
+}
+
+async function turnTo(page: Page, name: string | RegExp): Promise<Locator> {
+  const button = page.getByRole("button", { name });
+  let isForward = true;
+  await until(`the button ${name}`, async () => {
+    if ((await button.count()) > 0) return true;
+    const arrow = `document.querySelector("[data-flat] > button:${isForward ? "last" : "first"}-child:enabled")`;
+    if (await page.evaluate(`${arrow} === null`)) isForward = !isForward;
+    else await page.evaluate(`${arrow}?.click()`);
+    return undefined;
+  });
+  return button;
 }
 
 /** Returns the URL in the QR code on the hall terminal's screen. */

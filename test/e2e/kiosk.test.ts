@@ -35,29 +35,25 @@ test("at the touch screen a user taps a card, picks a priced job and prints it",
 }, async (t) => {
   const { box, printer } = await startHall(t, { printer: { pageMs: 400, finishings: [3, 4, 5] } });
   await send(box, "Rapport de stage");
-  const { page, shows, showsAgain, press, card } = await openKioskScreen(t, box, { size: medium });
+  const { page, shows, showsAgain, press, pick, card } = await openKioskScreen(t, box, { size: medium });
   await shows(/Présentez votre carte/, "idle-800");
   assert.equal(new URL(page.url()).hash, "");
   await card();
   await page.getByText("Crédit 5,00 €").waitFor();
   await showsAgain("1 document à imprimer", "list-800");
   await press(/Rapport de stage/);
-  await page.getByRole("button", { name: /Imprimer 1 document.*0,30 €/ }).waitFor();
+  await page.getByRole("button", { name: /Imprimer 3 pages.*0,30 €/ }).waitFor();
   await shows("1 document à imprimer", "chosen-800");
   await press("Options");
   await shows("Rapport de stage", "job-800");
   await press(/Recto verso/);
-  await page
-    .getByText("recto verso, bord court")
-    .or(page.getByText("recto verso", { exact: true }))
-    .first()
-    .waitFor();
-  await press(/Agrafe et trous/);
-  await page.getByText("agrafé", { exact: true }).waitFor();
+  await page.getByRole("button", { name: /Recto verso.*2 feuilles/, pressed: true }).waitFor();
+  await pick(/Agrafe et trous/);
+  await press(/^agrafé$/);
+  await page.getByRole("button", { name: /Agrafe et trous.*agrafé/ }).waitFor();
   await press("Retour");
-  await press(/Imprimer 1 document.*0,30 €/);
-  await page.getByText(/[12] \/ 3 pages/).waitFor();
-  await shows("Impression en cours", "printing-800");
+  await press(/Imprimer 3 pages.*0,30 €/);
+  await shows(/Page [23] sur 3/, "printing-800");
   await page.getByText("3 pages imprimées · 0,30 €").waitFor();
   await shows("C'est fait", "result-800");
   await page.getByText("Crédit 4,70 €").waitFor();
@@ -100,7 +96,7 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
       "",
       "Notes",
     );
-    const { page, shows, showsAgain, press, card } = await openKioskScreen(t, box, look);
+    const { page, shows, showsAgain, press, pick, openOptions, card } = await openKioskScreen(t, box, look);
     await shows(en ? /Present your card/ : /Présentez votre carte/, `idle-${name}`);
     await press("1");
     await press("2");
@@ -108,50 +104,41 @@ for (const look of isSweep ? looks : looks.slice(0, 1)) {
     await press(en ? "Erase" : "Effacer");
     await card();
     await page.getByText(en ? "Credit €5.00" : "Crédit 5,00 €").waitFor();
-    await page
-      .getByText(en ? "€0.30" : "0,30 €")
-      .nth(4)
-      .waitFor();
     const waiting = en ? "5 documents to print" : "5 documents à imprimer";
     await shows(waiting, `list-${name}`);
-    await press(/Exposé/);
+    await pick(/Exposé.*0.30/);
     await showsAgain(waiting, `chosen-${name}`);
-    await press("Options");
-    await showsAgain("Exposé", `job-${name}`);
-    if (size === small || size === medium) {
-      await press(en ? "More choices" : "Autres choix");
-      await shows("Exposé", `more-${name}`);
-    }
-    await press(/^Pages\s*(toutes|all)$/);
+    await openOptions(/Exposé/);
+    await shows("Exposé", `job-${name}`);
+    await pick(/^Pages\s*(toutes|all)$/);
     await shows(en ? "From which page?" : "À partir de quelle page ?", `pages-${name}`);
     await press(en ? "Back" : "Retour");
-    await press(/^Copies/);
-    await press("2");
+    await pick(en ? "1 copy" : "1 exemplaire");
+    await press(/^2$/);
     await shows(en ? "How many copies?" : "Combien de copies ?", `copies-${name}`);
     await press(en ? "Confirm" : "Valider");
     await page
       .getByRole("button", { name: en ? /Print 6 pages.*€0\.60/ : /Imprimer 6 pages.*0,60 €/ })
       .waitFor();
     await press(en ? "Back" : "Retour");
-    await press(en ? "Choose all" : "Tout choisir");
-    await press("Options");
+    await pick(en ? "Choose all" : "Tout choisir");
+    await press(en ? "My selection" : "Ma sélection");
     await shows(en ? "5 documents to print" : "5 documents à imprimer", `basket-${name}`);
     await press(en ? "Delete" : "Supprimer");
     await shows(en ? "Delete these 5 documents?" : "Supprimer ces 5 documents ?", `delete-${name}`);
     await press(en ? "Keep" : "Garder");
     await press(en ? "Choose none" : "Ne rien choisir");
-    await press(/Notes/);
-    await press("Options");
-    await press(en ? "Delete" : "Supprimer");
+    await openOptions(/Notes/);
+    await pick(en ? "Delete" : "Supprimer");
     await page
       .getByRole("heading", { level: 1, name: en ? "Delete this document?" : "Supprimer ce document ?" })
       .waitFor();
     await press(en ? "Delete" : "Supprimer");
     await page.getByText(en ? "4 documents to print" : "4 documents à imprimer").waitFor();
-    await press(en ? /Print all/ : /Tout imprimer/);
+    await pick(en ? "Choose all" : "Tout choisir");
     await press(en ? /Print 15 pages/ : /Imprimer 15 pages/);
     await page.getByText(en ? /Document 2 of 4/ : /Document 2 sur 4/).waitFor();
-    await showsAgain(en ? "Printing" : "Impression en cours", `printing-${name}`);
+    await showsAgain(/Page \d|Printing|Impression en cours/, `printing-${name}`);
     await page.getByText(en ? "15 pages printed · €1.50" : "15 pages imprimées · 1,50 €").waitFor();
     await showsAgain(en ? "Done" : "C'est fait", `result-${name}`);
     await press(en ? "Leave" : "Quitter");
@@ -212,7 +199,7 @@ test("the touch screen is fully usable with only a keypad or the Tab key", {
   await page.keyboard.press("1");
   await page.locator("[aria-pressed=true]").waitFor();
   await page.keyboard.press("Enter");
-  await page.getByRole("button", { name: /Print 3 pages/ }).waitFor();
+  await page.getByRole("heading", { name: /Essay|Talk/ }).waitFor();
   await page.keyboard.press("Enter");
   await page.getByText("3 pages printed · €0.30").waitFor();
   assert.equal(printer.paper.length, 3);
@@ -222,7 +209,7 @@ test("the touch screen is fully usable with only a keypad or the Tab key", {
   await tabTo(page, /€0\.30/);
   await page.keyboard.press("Space");
   await page.locator("[aria-pressed=true]").waitFor();
-  await tabTo(page, /Print 1 document/);
+  await tabTo(page, /Print 3 pages/);
   await page.keyboard.press("Enter");
   await page.getByText("3 pages printed · €0.30").waitFor();
   await page.keyboard.press("Escape");
@@ -252,7 +239,7 @@ test("the touch screen offers the documents that the credit covers, at their pri
   const { page, press, card } = await openKioskScreen(t, box, { size: medium });
   await card();
   await page.getByText("0,30 €").nth(2).waitFor();
-  await press(/Tout imprimer/);
+  await press("Tout choisir");
   await page.getByText(/il manque 0,20/).waitFor();
   await page.getByText(/suffit pour 2 documents sur 3.*0,60/).waitFor();
   assert.match((await page.getByRole("button", { name: /Imprimer 2 sur 3/ }).textContent()) ?? "", /0,60/);
@@ -271,7 +258,7 @@ test("the touch screen warns and lists each document if only one of two printed"
   const { page, press, card } = await openKioskScreen(t, box, { size: medium });
   await card();
   await page.getByText("0,30 €").nth(1).waitFor();
-  await press(/Tout imprimer/);
+  await press("Tout choisir");
   // A jam holds the first document back while an operator deletes the second.
   printer.jam(1);
   await press(/Imprimer 6 pages/);
@@ -297,21 +284,23 @@ test("the touch screen explains a jam, offers to wait or cancel, and shows the r
   });
   await send(box, "Essay");
   printer.jam(1);
-  const { page, shows, showsAgain, resize, press, card } = await openKioskScreen(t, box, { size: medium });
+  const { page, shows, showsAgain, resize, press, pick, card } = await openKioskScreen(t, box, {
+    size: medium,
+  });
   await card();
   await press(/Essay/);
-  await press(/Imprimer 1 document/);
+  await press(/Imprimer 3 pages/);
   await showsAgain("L'imprimante s'est arrêtée", "stopped-800");
   await clock.forward(box, 125);
-  await page.getByRole("button", { name: "Attendre" }).waitFor();
+  await page.getByRole("button", { name: /Arrêter et être remboursé/ }).waitFor();
   await showsAgain("L'imprimante s'est arrêtée", "stopped-offer-800");
   // A page that is opened during the jam shows the same offer.
   await resize(small);
   await page.reload();
-  await page.getByRole("button", { name: "Attendre" }).waitFor();
+  await page.getByRole("button", { name: /Arrêter et être remboursé/ }).waitFor();
   await shows("L'imprimante s'est arrêtée", "stopped-offer-480");
-  await press("Attendre");
-  await press(/Arrêter et être remboursé/);
+  await pick(/Terminer ici/);
+  await pick(/Arrêter et être remboursé/);
   await page.getByText(/remboursés? pour les pages/).waitFor();
   await shows("Tout n'a pas été imprimé", "refunded-480");
   await press("Quitter");
@@ -347,8 +336,8 @@ test("with 18 jobs selected and credit for only 16, the touch screen offers to p
       scheme: size === small ? "light" : "dark",
     });
     await card();
-    await sees(page.getByText("0,30 €").nth(7));
-    await shows(/18 documents à imprimer · page 1 sur 3/, `many-${name}`);
+    await sees(page.getByText("0,30 €").first());
+    await shows("18 documents à imprimer", `many-${name}`);
     const first = page.getByRole("button", { name: /^Fiche de lecture \d+\.pdf/ }).first();
     const tile = await first.boundingBox();
     const number = await first.getByText(/^\s*\d+\.pdf$/).boundingBox();
@@ -357,15 +346,14 @@ test("with 18 jobs selected and credit for only 16, the touch screen offers to p
       "the number that tells the titles apart is in sight",
     );
     await press(/Page suivante/);
-    await page.getByRole("heading", { name: /page 2 sur 3/ }).waitFor();
+    await sees(page.getByText(/^2\/\d$/));
+    await showsAgain("18 documents à imprimer", `second-page-${name}`);
+    await press(/Page précédente/);
     await press(/Tout choisir/);
-    await page.locator("[aria-pressed=true]").first().waitFor();
-    await showsAgain(/page 2 sur 3/, `all-${name}`);
-    await press(/Continuer.*5,40/);
+    await sees(page.getByText(/il manque 0,40/));
     await shows("18 documents à imprimer", `covered-${name}`);
     await page.getByRole("button", { name: /Imprimer 16 sur 18.*4,80 €/ }).waitFor();
     if (size !== medium) {
-      await press("Retour");
       await press("Quitter");
       continue;
     }

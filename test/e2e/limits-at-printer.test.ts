@@ -148,7 +148,7 @@ test("at the terminal a permitted user undoes a rule's switch to black and searc
   await press("Options");
   await page.getByText("Une règle l'imprime en noir.").waitFor();
   await shows("Affiche", "ruled-black");
-  await press(/Imprimer en couleur/);
+  await press(/^Couleur/);
   await page.getByText("Une règle l'imprime en noir.").waitFor({ state: "detached" });
   await press(/^Imprimer/);
   await shows(/Affiche/, "activities");

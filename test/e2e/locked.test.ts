@@ -44,7 +44,6 @@ test("a protected PDF is unlocked in the portal or at the touch screen, and its 
     await screen.press("Continuer");
   }
   await screen.press(/Avenant.*mot de passe/);
-  await screen.press(/^Continuer/);
   await screen.shows("Avenant", "locked-job");
   await screen.press(/Taper son mot de passe/);
   await screen.page.getByLabel("Mot de passe du document").waitFor();
@@ -56,7 +55,7 @@ test("a protected PDF is unlocked in the portal or at the touch screen, and its 
   for (const letter of "secret") await screen.press(new RegExp(`^${letter}$`));
   await screen.press("Ouvrir");
   await screen.press(/Avenant.*0,30/);
-  await screen.press(/Imprimer 1 document/);
+  await screen.press(/Imprimer 3 pages/);
   await waitForEndedJobs(box, 4);
   assert.equal(printer.paper.length, 6);
   assert.ok(!box.log().includes("secret"), "no log has it");

@@ -73,8 +73,7 @@ test("free pages set in the console replace the price in the portal and at the t
   await kiosk.page.getByRole("button", { name: /Exposé.*Offert/ }).waitFor();
   await kiosk.page.getByText("Offert · il vous reste 5 pages").waitFor();
   await kiosk.shows(/2/, "offered-list");
-  await kiosk.press(/Exposé/);
-  await kiosk.press("Options");
+  await kiosk.openOptions(/Exposé/);
   await kiosk.shows("Exposé", "offered-job");
   await kiosk.page.getByText("Offert · il vous reste 5 pages").waitFor();
 

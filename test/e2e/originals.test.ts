@@ -123,7 +123,6 @@ test("the console warns that a job printed more pages than it was priced for, un
   const screen = await openKioskScreen(t, box, { size: sizes.kiosk });
   await screen.page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await screen.card();
-  await screen.press(/^Imprimer/);
   await screen.page.getByText(/sans demander le PIN du pilote/).waitFor();
   await screen.picture("originals-terminal");
 });

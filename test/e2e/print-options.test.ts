@@ -244,7 +244,9 @@ test("choosing a tray and staples at the terminal updates the price", {
   await setOptionPrices(box);
   await printJob(box.ready.ipp, buildCalibrationPdf("Lettre"), "amelie", "Lettre");
   await waitForPricedJobs(box, 1);
-  const { page, shows, showsAgain, press, card, resize } = await openKioskScreen(t, box, { size: small });
+  const { page, shows, showsAgain, press, pick, card, resize } = await openKioskScreen(t, box, {
+    size: small,
+  });
   await page.getByRole("heading", { name: /Présentez votre carte/ }).waitFor();
   await card();
   await page.getByText("0,30 €").first().waitFor();
@@ -252,14 +254,12 @@ test("choosing a tray and staples at the terminal updates the price", {
   await press(/Lettre/);
   await press("Options");
   await showsAgain("Lettre", "options-job-480");
-  await press("Autres choix");
-  await showsAgain("Lettre", "options-more-480");
-  await press(/Papier et finition/);
+  await pick(/Papier et finition/);
   await shows("Papier et finition", "options-overview-480");
   await press(/^Bac/);
   await showsAgain("Bac", "options-trays-480");
   await press("Bac 2");
-  await page.getByRole("button", { name: /Terminé.*0,42 €/ }).waitFor();
+  await page.getByRole("button", { name: /Imprimer.*0,42 €/ }).waitFor();
   await resize(sizes.kiosk);
   await showsAgain("Papier et finition", "options-overview-800");
   await press(/Agrafes/);
@@ -269,7 +269,7 @@ test("choosing a tray and staples at the terminal updates the price", {
   await resize(sizes.kiosk);
   await press("2 agrafes à gauche");
   await showsAgain("Papier et finition", "options-chosen-800");
-  await press(/Terminé.*0,44 €/);
+  await press("Retour");
   await resize(sizes.desk);
   await showsAgain("Lettre", "options-job-1280");
   await press(/Imprimer 3 pages.*0,44 €/);

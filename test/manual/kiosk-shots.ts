@@ -30,7 +30,7 @@ export const kioskShots: readonly Shot[] = [
       await waitForScreen(school.box, /to print.*0\.\d\d.*0\.\d\d/);
       await pressKeys(school.box, "2");
     },
-    see: ({ page, say }) => page.getByRole("button", { name: say("kiosk.print.jobs", { n: 1 }) }).waitFor(),
+    see: ({ page }) => page.locator("[data-key=print]:enabled").waitFor(),
   },
   {
     name: "kiosk-options",
@@ -54,9 +54,7 @@ export const kioskShots: readonly Shot[] = [
     first: ({ setPrinterTrouble: hinder }) => hinder("hall"),
     see: async ({ page, say }) => {
       await page.getByRole("heading", { name: say("kiosk.result") }).waitFor();
-      await page
-        .getByText(say("kiosk.printer.state", { printer: "hall", state: say("printer.idle") }))
-        .waitFor();
+      await page.locator("[data-key=printer]").getByText(say("printer.idle")).waitFor();
     },
   },
 ];

@@ -14,7 +14,6 @@ test("the sign-in screens share a layout, and each page of a choice has its own"
     { state: "idle" },
     { state: "list" },
     { state: "job" },
-    { state: "job", more: true },
     ...[1, 2].flatMap((page) => [
       { state: "pages", from: page },
       { state: "payer", page },

@@ -27,11 +27,6 @@ interface KeyButtonProps {
   readonly disabled?: boolean;
   /** Click handler for a button that does not simply send keys. */
   readonly act?: () => void;
-  /**
-   * Show this button only on small screens. It leads to further options, which larger screens display
-   * directly.
-   */
-  readonly tight?: boolean;
 }
 
 /** Button that sends its keypad keys, or calls `act` if that is given. */
@@ -43,7 +38,6 @@ export function KeyButton({
   sum,
   note,
   disabled = false,
-  tight = false,
   act,
 }: KeyButtonProps) {
   const press = usePress();
@@ -51,17 +45,15 @@ export function KeyButton({
     <TouchButton
       className={rail.act}
       data-kind={kind}
-      data-tight={tight}
       disabled={disabled}
       onClick={act ?? (() => press(keys))}
     >
-      {Icon && kind === "plain" && <Icon aria-hidden />}
+      {Icon && <Icon aria-hidden />}
       <span className={rail.lines}>
         <span>{label}</span>
         {note !== undefined && <span className={rail.note}>{note}</span>}
       </span>
       {sum !== undefined && <span className={rail.sum}>{sum}</span>}
-      {Icon && kind !== "plain" && sum === undefined && <Icon aria-hidden className={rail.picture} />}
       {keys !== "" && <KeyBadge of={keys} />}
     </TouchButton>
   );
@@ -79,8 +71,7 @@ export function ContinueButton() {
 }
 
 /**
- * Badge that shows which keypad key does the same as the button. Without a keypad it stays empty, and only
- * holds its place in the grid of a row.
+ * Badge that shows which keypad key does the same as the button. Without a keypad it stays empty.
  */
 export function KeyBadge({ of }: { readonly of: string }) {
   const hasKeypad = useContext(HasKeypadContext);
@@ -110,7 +101,7 @@ export function Heading({
   );
 }
 
-/** Main area of a screen, beside the buttons. */
+/** Main area of a screen, above the buttons. */
 export const ScreenBody = ({
   children,
   center = false,
@@ -123,7 +114,7 @@ export const ScreenBody = ({
   </div>
 );
 
-/** The bar that holds a screen's buttons. */
+/** The bar that holds a screen's own buttons, above the three keys. */
 export const ButtonBar = ({ children }: { readonly children: ReactNode }) => (
   <div className={rail.rail}>{children}</div>
 );

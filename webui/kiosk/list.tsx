@@ -1,53 +1,107 @@
-// List of the user's waiting documents. Touching a numbered row selects it, and the main button shows the
-// total.
+// List of the user's waiting documents, each with its state. Touching one selects it for the green key.
 import {
-  exceedOfferTogether,
-  isWhollyOffered,
-  totalOrOfferedText,
-} from "../../daemon/words/offered-pages.ts";
-import {
-  IconAdjustments,
-  IconCheck,
+  IconAdjustmentsHorizontal,
+  IconAlertCircle,
+  IconArrowLeft,
   IconChecks,
-  IconChevronRight,
-  IconCopy,
-  IconLogout,
-  IconPrinter,
-  IconX,
+  IconClock,
+  IconList,
+  IconLock,
+  IconTrash,
 } from "@tabler/icons-react";
+import { useContext } from "react";
+import { isWhollyOffered } from "../../daemon/words/offered-pages.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
-import { ButtonBar, Emblem, Heading, KeyBadge, KeyButton, ScreenBody, TouchButton } from "./controls.tsx";
-import { useJobWording } from "./job-wording.ts";
-import { usePress } from "./keys.ts";
+import { lazyComponent } from "../shared/lazy-component.tsx";
+import phone from "./code.module.css";
+import { Heading } from "./controls.tsx";
+import { type JobWording, useJobWording } from "./job-wording.ts";
+import { HasKeypadContext, usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
+import { OrderNotices } from "./order-notices.tsx";
 import { Payer } from "./payer.tsx";
-import { PrinterStates } from "./printers.tsx";
-import tiles from "./rows.module.css";
-import { ScanButton } from "./scan-button.tsx";
+import { PrinterPicture } from "./printer-choice.tsx";
+import { ScanButton, useCanScan } from "./scan-button.tsx";
 import type { ListRow, ScreenOf } from "./screens.ts";
+import tiles from "./tiles.module.css";
+import { IconKey, Mark, Tile, TileGroup, Tiles } from "./tiles.tsx";
 import { useWording } from "./wording.ts";
 
-type ListState = ScreenOf<"list">;
+const QrCode = lazyComponent(() => import("../shared/qr-code.tsx").then((file) => file.default), {
+  coming: <svg className={phone.code} aria-hidden />,
+});
 
-/** Screen with the current page of the user's waiting documents, or a notice that no document is waiting. */
+/** The keypad's # key leads to the basket, which lists only the selected documents. */
+type ListState = ScreenOf<"list" | "basket">;
+
+/** A longer list begins with its further keys, because they would be pages away at its end. */
+const maxRowsBeforeKeys = 4;
+
 export function JobListScreen({ screen }: { readonly screen: ListState }) {
   const { say, offer } = useJobWording();
-  const { jobs, page, pages, unlisted, unchosen } = screen;
-  const offered = screen.rows.find(isWhollyOffered);
-  if (jobs === 0) return <EmptyList screen={screen} />;
-  const pageLabel = pages > 1 ? ` · ${say("screen.list.page", { page, pages })}` : "";
+  const hasKeypad = useContext(HasKeypadContext);
+  const canScan = useCanScan();
+  const list = screen.state === "list" ? screen : undefined;
+  const rows = (!hasKeypad && list?.allRows) || screen.rows;
+  const offered = rows.find(isWhollyOffered);
+  const keys = (rows.length > 1 || (list?.pages ?? 1) > 1 || canScan || screen.payer?.keys) && (
+    <ListKeys screen={screen} />
+  );
+  const areKeysFirst = rows.length > maxRowsBeforeKeys && !hasKeypad;
   return (
-    <>
-      <ScreenBody>
+    <div className={tiles.body}>
+      <div className={list?.unchosen ? tiles.heading : css.unseen}>
         <Heading quiet>
-          {unchosen ? say("screen.unchosen") : `${say("screen.list", { n: jobs })}${pageLabel}`}
+          {list?.unchosen ? say("screen.unchosen") : say("screen.list", { n: list?.jobs ?? rows.length })}
         </Heading>
-        {offered && <p className={css.good}>{offer(offered).join(" ")}</p>}
-        <JobRows screen={screen} />
-        {unlisted > 0 && <p className={css.text}>{say("screen.list.unlisted", { n: unlisted })}</p>}
-      </ScreenBody>
-      <ListButtons screen={screen} />
-    </>
+      </div>
+      <Tiles key={list?.page}>
+        {areKeysFirst && keys}
+        {rows.map((row, index) => (
+          <JobRow key={row.job} row={row} badge={list && String(index + 1)} />
+        ))}
+        {!areKeysFirst && keys}
+        {list && list.unlisted > 0 && (
+          <p className={css.text}>{say("screen.list.unlisted", { n: list.unlisted })}</p>
+        )}
+      </Tiles>
+      {!keys && <ScanButton />}
+      <OrderNotices screen={screen} remarks={offered ? offer(offered) : []} />
+    </div>
+  );
+}
+
+function ListKeys({ screen }: { readonly screen: ListState }) {
+  const { say } = useWording();
+  const hasKeypad = useContext(HasKeypadContext);
+  if (screen.state === "basket")
+    return (
+      <div className={tiles.actions}>
+        <Tile act="*" lead={<IconArrowLeft aria-hidden />} label={say("kiosk.back")} />
+        {!screen.digitsChoose && (
+          <Tile act="4" lead={<IconTrash aria-hidden />} label={say("kiosk.delete")} />
+        )}
+        <Payer screen={screen} />
+      </div>
+    );
+  const { jobs, chosen, choosable, page, pages } = screen;
+  return (
+    <div className={tiles.actions}>
+      {jobs > 1 && (
+        <Tile
+          act="0"
+          lead={<IconChecks aria-hidden />}
+          label={say(choosable > 0 ? "kiosk.list.all" : "kiosk.list.clear")}
+        />
+      )}
+      {hasKeypad && pages > 1 && <Tile act="9" label={say("kiosk.choices.more", { page, pages })} />}
+      {chosen > 1 ? (
+        <Tile act="#" lead={<IconList aria-hidden />} label={say("kiosk.list.chosen")} />
+      ) : (
+        <ScanButton />
+      )}
+      <Payer screen={screen} />
+    </div>
   );
 }
 
@@ -55,94 +109,103 @@ export function JobListScreen({ screen }: { readonly screen: ListState }) {
  * Shown when no document is waiting. If the user's sign-in has unlocked a copier, it shows the photocopies
  * made in this session.
  */
-function EmptyList({ screen }: { readonly screen: ListState }) {
+export function EmptyList({
+  screen,
+  portal,
+}: {
+  readonly screen: ScreenOf<"list">;
+  readonly portal: string;
+}) {
   const { copied, debt } = screen;
   const copierHint = debt ? "kiosk.copier.debt" : "kiosk.copier.hint";
   const { say, money } = useWording();
   return (
-    <>
-      <ScreenBody center>
-        <Emblem icon={copied ? IconCopy : IconPrinter} />
-        <Heading>
-          {copied === undefined
-            ? say("kiosk.list.none")
-            : copied.pages === 0
-              ? say(copied.obstacle ? "kiosk.copier-locked" : "kiosk.copier")
-              : say("screen.copied", {
-                  n: copied.pages,
-                  amount: copied.offered ? say("offer.price") : money(copied.amount),
-                })}
-        </Heading>
-        <p className={css.text}>
-          {copied?.obstacle
-            ? say(`screen.no-copies.${copied.obstacle}`)
-            : say(copied ? copierHint : "kiosk.list.none.hint")}
-        </p>
-        <Payer screen={screen} />
-      </ScreenBody>
-      <ButtonBar>
-        <PrinterStates />
+    <div className={tiles.body}>
+      <div className={tiles.beside}>
+        {copied ? (
+          <PrinterPicture />
+        ) : (
+          <QrCode
+            className={phone.code}
+            text={portal}
+            label={say("kiosk.portal.code", { address: new URL(portal).origin })}
+          />
+        )}
+        <div>
+          <Heading quiet>
+            {copied === undefined
+              ? say("kiosk.list.none")
+              : copied.pages === 0
+                ? say(copied.obstacle ? "kiosk.copier-locked" : "kiosk.copier")
+                : say("screen.copied", {
+                    n: copied.pages,
+                    amount: copied.offered ? say("offer.price") : money(copied.amount),
+                  })}
+          </Heading>
+          <p className={css.text}>
+            {copied?.obstacle
+              ? say(`screen.no-copies.${copied.obstacle}`)
+              : say(copied ? copierHint : "kiosk.list.none.hint")}
+          </p>
+        </div>
+      </div>
+      <div className={tiles.actions}>
         <ScanButton />
-        <KeyButton keys="*" kind="main" icon={IconLogout} label={say("kiosk.leave")} />
-      </ButtonBar>
-    </>
-  );
-}
-
-/** How many documents fit in one column of the document list, on smaller screens and on the largest. */
-export const rowsPerColumn = 4;
-export const rowsPerLargeColumn = 6;
-
-function JobRows({ screen }: { readonly screen: ListState }) {
-  const { say } = useWording();
-  const { rows, pages } = screen;
-  const hasPayerChoice = screen.payer?.keys !== undefined;
-  const cells = rows.length + (pages > 1 || hasPayerChoice ? 1 : 0);
-  return (
-    <div className={tiles.rows} data-many={cells > rowsPerColumn} data-full={cells > rowsPerLargeColumn}>
-      {rows.map((row, index) => (
-        <JobRow key={row.job} row={row} number={index + 1} />
-      ))}
-      {hasPayerChoice && <Payer screen={screen} />}
-      {pages > 1 && <NextPageButton label={say("kiosk.list.next")} />}
+        <Payer screen={screen} />
+      </div>
     </div>
   );
 }
 
-function JobRow({ row, number }: { readonly row: ListRow; readonly number: number }) {
-  const { say, title, amount, ink, price, money, printerName, language } = useJobWording();
-  const offeredPages = isWhollyOffered(row) ? 0 : (row.offer?.use.pages ?? 0);
+/** A document that cannot print is not selected by a touch, but opened, to show why and what to do. */
+function JobRow({ row, badge }: { readonly row: ListRow; readonly badge: string | undefined }) {
+  const wording = useJobWording();
+  const { say, title, price } = wording;
   const press = usePress();
+  const { job, chosen, refusal, lock } = row;
+  const isHeld = !chosen && (refusal ?? lock) !== undefined;
+  const isAwaited = refusal?.refused === "rule-approval-awaited";
+  const Obstacle = lock ? IconLock : isAwaited ? IconClock : IconAlertCircle;
   return (
-    <TouchButton
-      className={tiles.row}
-      aria-pressed={row.chosen}
-      data-away={row.away !== undefined}
-      onClick={() => press(String(number))}
-    >
-      <KeyBadge of={String(number)} />
-      <span className={tiles.name} dir="auto">
-        <RowTitle text={title(row.title)} />
-      </span>
-      <span className={tiles.facts}>
-        {row.sentTwice && `${say("job.twice")} · `}
-        {row.rest && `${say("rest.short")} · `}
-        {amount(row)}
-        {row.impressions !== undefined && <span className={tiles.ink}> · {ink(row)}</span>}
-        {offeredPages > 0 && ` · ${say("offer.part.short", { n: offeredPages })}`}
-        {row.paidBy && ` · ${payerLabel(language, row.paidBy)}`}
-        {row.nearest &&
-          printsHere(row) &&
-          ` · ${say("kiosk.cheaper", { price: money(row.nearest.price), printer: printerName(row.nearest.printer) })}`}
-        {row.stopped &&
-          ` · ${say("kiosk.printer.state", { printer: printerName(row.printer ?? ""), state: say("printer.stopped") })}`}
-      </span>
-      <span className={tiles.price}>{price(row)}</span>
-      <span className={tiles.check} aria-hidden>
-        {row.chosen && <IconCheck stroke={3} />}
-      </span>
-    </TouchButton>
+    <TileGroup kind={isHeld ? "held" : "document"}>
+      <Tile
+        act={{ on: isHeld ? "options" : "document", job }}
+        badge={badge}
+        isChosen={isHeld ? undefined : chosen}
+        lead={isHeld ? <Obstacle aria-hidden /> : <Mark />}
+        label={<RowTitle text={title(row.title)} />}
+        note={describeRow(row, wording)}
+        price={row.price === undefined || row.away ? undefined : price(row)}
+      />
+      <IconKey
+        icon={IconAdjustmentsHorizontal}
+        label={say("kiosk.options")}
+        act={() => press({ on: "options", job })}
+      />
+    </TileGroup>
   );
+}
+
+/** Writes a document's second line: what keeps it from printing, and then what it is. */
+function describeRow(row: ListRow, { say, facts, price, money, printerName, language }: JobWording): string {
+  const { refusal, nearest, stopped } = row;
+  if (refusal?.refused === "rule-approval-awaited")
+    return say("print-approval.awaited-from", { approver: String(refusal.with?.["manager"]) });
+  const offeredPages = isWhollyOffered(row) ? 0 : (row.offer?.use.pages ?? 0);
+  return [
+    (row.price === undefined || row.away) && price(row),
+    stopped &&
+      say("kiosk.printer.state", { printer: printerName(row.printer ?? ""), state: say("printer.stopped") }),
+    row.sentTwice && say("job.twice"),
+    row.rest && say("rest.short"),
+    facts(row),
+    row.twoSided && say("sides.two-sided-long-edge"),
+    offeredPages > 0 && say("offer.part.short", { n: offeredPages }),
+    row.paidBy && payerLabel(language, row.paidBy),
+    nearest && say("kiosk.cheaper", { price: money(nearest.price), printer: printerName(nearest.printer) }),
+  ]
+    .filter(Boolean)
+    .join(" · ");
 }
 
 /**
@@ -153,146 +216,9 @@ function RowTitle({ text }: { readonly text: string }) {
   const numberAt = text.search(/ \(?\d{1,4}\)?(\.\w{2,4})?$/);
   if (numberAt < 1) return text;
   return (
-    <>
+    <span className={tiles.numbered}>
       <span className={tiles.stem}>{text.slice(0, numberAt)}</span>
-      <span className={tiles.number}>{text.slice(numberAt)}</span>
-    </>
-  );
-}
-
-function NextPageButton({ label }: { readonly label: string }) {
-  const press = usePress();
-  return (
-    <TouchButton className={tiles.row} data-turn onClick={() => press("9")}>
-      <KeyBadge of="9" />
-      <span className={tiles.name}>{label}</span>
-      <IconChevronRight aria-hidden className={tiles.check} />
-    </TouchButton>
-  );
-}
-
-function ListButtons({ screen }: { readonly screen: ListState }) {
-  const { say } = useWording();
-  const { chosen, choosable, rows } = screen;
-  const selectedPrinters = rows.filter((row) => row.chosen).flatMap(({ printer }) => printer ?? []);
-  return (
-    <ButtonBar>
-      {/* If documents are selected, send the * key twice: once to clear the selection and once to sign out. */}
-      <KeyButton keys={chosen > 0 ? "**" : "*"} icon={IconLogout} label={say("kiosk.leave")} />
-      {choosable > 0 && <KeyButton keys="0" icon={IconChecks} label={say("kiosk.list.all")} />}
-      {choosable === 0 && chosen > 0 && <KeyButton keys="*" icon={IconX} label={say("kiosk.list.clear")} />}
-      {mayPrintAtOnce(screen) && <KeyButton keys="#" icon={IconAdjustments} label={say("kiosk.options")} />}
-      {chosen === 0 && <ScanButton />}
-      <PrinterStates only={selectedPrinters} />
-      <PrintButton screen={screen} />
-    </ButtonBar>
-  );
-}
-
-/**
- * Says whether the document can print at this terminal now. In that case, a cheaper printer elsewhere is only
- * a hint for the user.
- */
-const printsHere = ({ price, stopped, refusal }: ListRow): boolean =>
-  price !== undefined && !stopped && !refusal;
-
-/**
- * Says whether the selected documents can print without the review screen being shown first. Each of them
- * must be visible in the document list, have a price, and be printable at this terminal now without changes.
- * The user's credit must cover them.
- */
-function mayPrintAtOnce({ rows, chosen, total, credit }: ListState): boolean {
-  const ready = rows.filter(
-    (row) =>
-      row.chosen &&
-      row.price !== undefined &&
-      !row.refusal &&
-      !row.checking &&
-      !row.stopped &&
-      !row.leavesOut &&
-      !row.resized &&
-      !row.away &&
-      !row.offer?.beyond &&
-      !row.rest &&
-      !row.sentTwice,
-  );
-  return (
-    chosen > 0 &&
-    ready.length === chosen &&
-    !exceedOfferTogether(ready) &&
-    (credit === undefined || total <= credit)
-  );
-}
-
-function PrintButton({ screen }: { readonly screen: ListState }) {
-  const wording = useWording();
-  const { say, money, printerName } = wording;
-  const { chosen, total, jobs, rows } = screen;
-  if (chosen === 0)
-    return jobs === 1 ? (
-      <KeyButton keys="#" kind="main" icon={IconPrinter} label={say("kiosk.print")} />
-    ) : (
-      <PrintAllButton screen={screen} />
-    );
-  // If this printer is stopped, offer the other printer at this terminal, provided that it can print the
-  // document unchanged.
-  const [only, ...others] = rows.filter((row) => row.chosen);
-  const fallbackPrinter = chosen === 1 && others.length === 0 && only?.stopped ? only.nearest : undefined;
-  if (fallbackPrinter?.here && !fallbackPrinter.inPart)
-    return (
-      <KeyButton
-        keys="#5#"
-        kind="main"
-        icon={IconPrinter}
-        label={say("kiosk.print.at", { printer: printerName(fallbackPrinter.printer) })}
-        sum={money(fallbackPrinter.price)}
-      />
-    );
-  // Locked documents have no price yet, so do not show a total of 0 as if they were free.
-  const areAllPriced = rows.every((row) => !row.chosen || row.price !== undefined);
-  if (!mayPrintAtOnce(screen))
-    return (
-      <KeyButton
-        keys="#"
-        kind="main"
-        icon={IconPrinter}
-        label={say("kiosk.on")}
-        {...(areAllPriced || total > 0 ? { sum: money(total) } : {})}
-      />
-    );
-  return (
-    <KeyButton
-      keys="##"
-      kind="main"
-      icon={IconPrinter}
-      label={say("kiosk.print.jobs", { n: chosen })}
-      sum={totalOrOfferedText(
-        wording,
-        total,
-        rows.filter((row) => row.chosen),
-      )}
-    />
-  );
-}
-
-/**
- * Button that selects all documents and opens the screen with their total price. The button itself shows the
- * total only if all documents fit on the current page of the document list and all have a price.
- */
-function PrintAllButton({ screen: { rows, jobs } }: { readonly screen: ListState }) {
-  const wording = useWording();
-  const sum = rows.reduce<number | undefined>(
-    (total, { price }) => (total === undefined || price === undefined ? undefined : total + price),
-    0,
-  );
-  const isTotalKnown = rows.length === jobs && sum !== undefined && rows.every(({ sentTwice }) => !sentTwice);
-  return (
-    <KeyButton
-      keys="0#"
-      kind="main"
-      icon={IconPrinter}
-      label={wording.say("kiosk.go.all")}
-      {...(isTotalKnown && !exceedOfferTogether(rows) ? { sum: totalOrOfferedText(wording, sum, rows) } : {})}
-    />
+      <span>{text.slice(numberAt)}</span>
+    </span>
   );
 }

@@ -12,7 +12,6 @@ import {
 } from "./controls.tsx";
 import { useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
-import { PrinterStates } from "./printers.tsx";
 import type { ScreenOf } from "./screens.ts";
 import { sanitizeText, useWording } from "./wording.ts";
 
@@ -34,7 +33,6 @@ export function NoticeScreen({ screen }: { readonly screen: ScreenOf<"notice"> }
     <>
       <ProblemBody>{problem(screen.problem)}</ProblemBody>
       <ButtonBar>
-        <PrinterStates />
         <ContinueButton />
       </ButtonBar>
     </>

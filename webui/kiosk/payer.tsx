@@ -1,73 +1,51 @@
 // Shows who pays for documents or copies, and the screen on which the user chooses another payer.
-import { IconCircle, IconCircleCheck, IconDots, IconWallet } from "@tabler/icons-react";
+import { IconWallet } from "@tabler/icons-react";
 import { payerLabel } from "../../daemon/words/purses.ts";
-import { useWords, type Words } from "../shared/words.tsx";
-import { BackButton, ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
-import { OptionButton, type OptionButtonProps } from "./option-button.tsx";
+import { useWords } from "../shared/words.tsx";
 import css from "./kiosk.module.css";
-import parts from "./parts.module.css";
 import type { ScreenOf } from "./screens.ts";
+import tiles from "./tiles.module.css";
+import { Mark, Tile, Tiles, TitleBar } from "./tiles.tsx";
 
 export function PayerScreen({ screen }: { readonly screen: ScreenOf<"payer"> }) {
   const { say, money, language } = useWords();
   const { choices, chosen, copies, hasMore, page, pages } = screen;
   return (
-    <>
-      <ScreenBody>
-        <Heading quiet>{say(copies ? "payer.ask.copies" : "payer.ask")}</Heading>
-        <div className={parts.choices}>
-          {choices.map((choice, index) => (
-            <OptionButton
-              key={choice.purse}
-              keys={String(index + 1)}
-              icon={choice.purse === chosen ? IconCircleCheck : IconCircle}
-              isChosen={choice.purse === chosen}
-              label={choice.spendable === undefined ? "" : money(choice.spendable)}
-              value={payerLabel(language, choice)}
-            />
-          ))}
-        </div>
+    <div className={tiles.body}>
+      <TitleBar title={say(copies ? "payer.ask.copies" : "payer.ask")} />
+      <Tiles key={page} columns="wide">
+        {choices.map((choice, index) => (
+          <Tile
+            key={choice.purse}
+            act={String(index + 1)}
+            lead={<Mark isRound />}
+            isChosen={choice.purse === chosen}
+            label={payerLabel(language, choice)}
+            note={choice.spendable !== undefined && money(choice.spendable)}
+          />
+        ))}
+        {pages > 1 && <Tile act="0" label={say("kiosk.choices.more", { page, pages })} />}
         {hasMore && <p className={css.text}>{say(copies ? "payer.more.copies" : "payer.more")}</p>}
-      </ScreenBody>
-      <ButtonBar>
-        <BackButton />
-        {pages > 1 && (
-          <KeyButton keys="0" icon={IconDots} label={say("kiosk.choices.more", { page, pages })} />
-        )}
-      </ButtonBar>
-    </>
+      </Tiles>
+    </div>
   );
 }
 
-type PaidScreen = ScreenOf<"list" | "job" | "basket">;
-
-/** Describes the button that says who pays and leads to the choice. On the list, it is about copies. */
-export function toPayerOption(
-  { state, payer }: PaidScreen,
-  { say, money, language }: Pick<Words, "say" | "money" | "language">,
-): OptionButtonProps | undefined {
-  if (payer?.keys === undefined) return undefined;
-  return {
-    keys: payer.keys,
-    icon: IconWallet,
-    label: say(state === "list" ? "payer.label.copies" : "payer.label"),
-    value: payer.pays ? payerLabel(language, payer.pays, money) : say("payer.choose"),
-  };
-}
-
-/** Says who pays: as a button where there is a choice, and else as a sentence. */
-export function Payer({ screen }: { readonly screen: PaidScreen }) {
-  const words = useWords();
-  const { say, money, language } = words;
-  const option = toPayerOption(screen, words);
-  const pays = screen.payer?.pays;
-  if (option) return <OptionButton {...option} />;
-  if (!pays) return null;
+/** Says who pays, and leads to the choice if there is one. On the list, it is about copies. */
+export function Payer({
+  screen: { state, payer },
+}: {
+  readonly screen: ScreenOf<"list" | "job" | "basket">;
+}) {
+  const { say, money, language } = useWords();
+  if (!payer?.pays && !payer?.keys) return null;
   return (
-    <p className={css.text} dir="auto">
-      {say(screen.state === "list" ? "payer.note.copies" : "payer.note", {
-        payer: payerLabel(language, pays, money),
-      })}
-    </p>
+    <Tile
+      act={payer.keys ?? ""}
+      disabled={payer.keys === undefined}
+      lead={<IconWallet aria-hidden />}
+      label={say(state === "list" ? "payer.label.copies" : "payer.label")}
+      note={payer.pays ? payerLabel(language, payer.pays, money) : say("payer.choose")}
+    />
   );
 }

@@ -1,28 +1,11 @@
-// Kiosk components for paying by bank card when the user's credit is too low: the pay button, and the screen
+// Kiosk components for paying by bank card when the user's credit is too low: the screen
 // shown while the card terminal waits. Also contains the screen that returns change to guests.
 import { IconCreditCard } from "@tabler/icons-react";
-import {
-  BackButton,
-  ButtonBar,
-  ContinueButton,
-  Emblem,
-  Heading,
-  KeyButton,
-  ScreenBody,
-  Spinner,
-} from "./controls.tsx";
+import { BackButton, ButtonBar, ContinueButton, Emblem, Heading, ScreenBody, Spinner } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import ProblemText from "./problem-text.tsx";
 import type { Problem, ScreenOf } from "./screens.ts";
 import { useWording } from "./wording.ts";
-
-/** Button that pays the missing amount by card. */
-export function PayByCardButton({ missing }: { readonly missing: number }) {
-  const { say, money } = useWording();
-  return (
-    <KeyButton keys="#" kind="main" icon={IconCreditCard} label={say("kiosk.by-card")} sum={money(missing)} />
-  );
-}
 
 /** Screen that gives a guest their change: in coins, with a code for any remainder. */
 export function ChangeScreen({ screen: { code, amount, problem } }: { readonly screen: ScreenOf<"change"> }) {

@@ -12,55 +12,46 @@ type Printer = KioskView["printers"][number];
 const PrintersContext = createContext<readonly Printer[]>([]);
 export const TerminalPrintersProvider = PrintersContext.Provider;
 
-interface PrinterStatesProps {
-  /** Show only these printers, such as those of the selected documents. */
-  readonly only?: readonly string[] | undefined;
-  readonly named?: boolean;
-  /**
-   * Printer state to show instead of the one that the box reported, if the caller has fresher information.
-   */
-  readonly state?: string;
-}
+export const useTerminalPrinters = (): readonly Printer[] => useContext(PrintersContext);
 
-/** Lists this terminal's printers, or only those in `only`, with their states. */
-export function PrinterStates({ only, named = true, state }: PrinterStatesProps) {
+/** Lists this terminal's printers with their states. */
+export function PrinterStates({ named = true }: { readonly named?: boolean }) {
   const { say } = useWording();
-  const terminalPrinters = useContext(PrintersContext);
-  const visible = terminalPrinters.filter(
-    ({ name }) => only === undefined || only.length === 0 || only.includes(name),
-  );
-  if (terminalPrinters.length === 0) return <span className={css.state}>{say("kiosk.printer.none")}</span>;
+  const printers = useTerminalPrinters();
+  if (printers.length === 0) return <span className={css.state}>{say("kiosk.printer.none")}</span>;
   return (
     <ul className={css.states} aria-label={say("kiosk.printers")}>
-      {visible.map((printer) => (
-        <PrinterState
-          key={printer.name}
-          printer={state === undefined ? printer : { ...printer, state }}
-          named={named}
-        />
+      {printers.map(({ name }) => (
+        <li key={name} className={css.state}>
+          <PrinterStatus name={name} named={named} />
+        </li>
       ))}
     </ul>
   );
 }
 
-function PrinterState({ printer, named }: { readonly printer: Printer; readonly named: boolean }) {
+interface PrinterStatusProps {
+  readonly name: string;
+  readonly named?: boolean;
+  /** Replaces the reported state, because the box polls a printer less often than its current job. */
+  readonly state?: string | undefined;
+}
+
+export function PrinterStatus({ name, named = false, state: fresher }: PrinterStatusProps) {
   const { say, printerName } = useWording();
-  const tone = toneOfPrinter(printer.state);
+  const reported = useTerminalPrinters().find((printer) => printer.name === name)?.state ?? "unknown";
+  const tone = toneOfPrinter(fresher ?? reported);
   const Icon = toneIcons[tone];
-  const key = `printer.${printer.state}`;
+  const key = `printer.${fresher ?? reported}`;
   const state = say(isKey(key) ? (key as "printer.idle") : "printer.unknown");
   return (
-    <li className={css.state}>
+    <span className={css.state}>
       <Icon aria-hidden color={`var(--mantine-color-${toneColor[tone]}-text)`} />
-      {named ? (
-        <span className={css.named}>
-          <span>{printerName(printer.name)}</span>
-          <span>{say("kiosk.printer.state", { printer: "", state })}</span>
-        </span>
-      ) : (
-        state
-      )}
-    </li>
+      <span className={css.named}>
+        <span>{named ? printerName(name) : state}</span>
+        {named && <span>{say("kiosk.printer.state", { printer: "", state })}</span>}
+      </span>
+    </span>
   );
 }
 

@@ -1,89 +1,151 @@
 // Screens shown while a job prints and when the printer stops.
-import { IconArrowRight, IconHourglass, IconLogout, IconReceiptRefund } from "@tabler/icons-react";
-import { ButtonBar, Heading, KeyButton, ScreenBody, Spinner, WarningEmblem } from "./controls.tsx";
+import { IconPlayerStop, IconReceiptRefund } from "@tabler/icons-react";
+import { useContext, useState } from "react";
+import { Heading, KeyButton } from "./controls.tsx";
+import { HasKeypadContext, usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
+import { OrderNotices } from "./order-notices.tsx";
 import parts from "./parts.module.css";
-import { PrinterStates } from "./printers.tsx";
+import { PrinterPicture, usePriceAtPrinter } from "./printer-choice.tsx";
+import { PrinterStatus, useTerminalPrinters } from "./printers.tsx";
 import type { ScreenOf } from "./screens.ts";
-import { useWording, type Wording } from "./wording.ts";
+import tiles from "./tiles.module.css";
+import { Mark, Tile, Tiles } from "./tiles.tsx";
+import { type Wording, useWording } from "./wording.ts";
 
 type PrintingState = ScreenOf<"releasing">;
 
-/** Screen with a job's progress, and a button to sign out. */
-export function PrintingScreen({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
-  const { say } = useWording();
+/** Screen with a job's progress, and the key that stops it. */
+export function PrintingScreen({ screen }: { readonly screen: PrintingState }) {
+  const { say, count } = useWording();
+  const press = usePress();
+  const { expected, impressions, stopping } = screen;
+  // Some printers report no progress, and "page 1" would then mislead.
+  const progress =
+    impressions === undefined
+      ? say("kiosk.printing")
+      : say("kiosk.printing.page", {
+          page: count(Math.min(impressions + 1, expected)),
+          pages: count(expected),
+        });
   return (
-    <>
-      <ScreenBody center>
-        <Heading>{say("kiosk.printing")}</Heading>
-        <CurrentDocument screen={screen} />
-        <SheetProgress screen={screen} />
-        <ProgressStatus screen={screen} />
-      </ScreenBody>
-      <ButtonBar>
-        <PrinterStates only={[screen.printer]} />
-        <KeyButton
-          keys="*"
-          kind="main"
-          icon={IconLogout}
-          label={say("kiosk.leave")}
-          note={say("kiosk.printing.leave")}
-        />
-      </ButtonBar>
-    </>
+    <div className={tiles.body}>
+      <div className={tiles.beside}>
+        <PrinterPicture />
+        <div className={parts.output}>
+          <Heading>{stopping ? say("kiosk.stopping") : progress}</Heading>
+          <CurrentDocument screen={screen} />
+          <SheetProgress screen={screen} />
+          <div className={parts.now}>
+            <ProgressStatus screen={screen} />
+            {!stopping && (
+              <KeyButton
+                icon={IconPlayerStop}
+                label={say("kiosk.printing.stop")}
+                act={() => press({ on: "stop" })}
+              />
+            )}
+          </div>
+        </div>
+      </div>
+    </div>
   );
 }
 
-/**
- * Screen for a printer that has stopped during a job. It shows the reason and a button to sign out. Once the
- * user is allowed to cancel the job, it also has buttons to keep waiting or to cancel.
- */
+/** Screen for a printer that has stopped during a job. The user mends it, or touches the printer to finish at. */
 export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped"> }) {
   const { say, count, reasons, printerName } = useWording();
-  const { mayStop, printer, expected, impressions, stopping, place, of } = screen;
+  const { mayStop, printer, expected, impressions, resumable, keeps } = screen;
+  const hasKeypad = useContext(HasKeypadContext);
+  const others = useTerminalPrinters().filter(
+    ({ name, state }) =>
+      screen.others?.some((other) => other === name) && state !== "stopped" && state !== "unreachable",
+  );
   return (
-    <>
-      <ScreenBody center>
-        <WarningEmblem />
-        <Heading>{say("kiosk.stopped")}</Heading>
-        <div role="status">
-          <p className={css.warning}>
-            {stopping
-              ? say("screen.releasing.stopping")
-              : say("kiosk.stopped.why", { printer: printerName(printer), reasons: reasons(screen.reasons) })}
+    <div className={tiles.body}>
+      <div className={tiles.beside} data-trouble>
+        <PrinterPicture isJammed={screen.reasons.some((reason) => reason.includes("jam"))} />
+        <div>
+          <Heading>{say("kiosk.stopped")}</Heading>
+          <p className={parts.clamped} role="status">
+            {say("kiosk.stopped.why", { printer: printerName(printer), reasons: reasons(screen.reasons) })}{" "}
+            {impressions !== undefined &&
+              say("screen.releasing.pages", { out: count(impressions), n: expected })}
           </p>
+          <Tiles>
+            {others.map(({ name }) => (
+              <Tile
+                key={name}
+                act={{ on: "printer", printer: name }}
+                lead={<Mark isRound />}
+                label={say("kiosk.finish.at", { printer: printerName(name) })}
+                note={<PrinterStatus name={name} />}
+              />
+            ))}
+            {resumable && !mayStop && (hasKeypad || others.length === 0) && (
+              <Tile act="3" lead={<Mark isRound />} label={say("rest.finish")} />
+            )}
+            {mayStop && (
+              <Tile act="2" lead={<IconReceiptRefund aria-hidden />} label={say("kiosk.stopped.stop")} />
+            )}
+            <Tile
+              act="1"
+              lead={<Mark isRound />}
+              isChosen
+              label={say("kiosk.finish.here")}
+              note={say("kiosk.finish.here.hint")}
+            />
+          </Tiles>
+          <p className={css.text}>{say(keeps ? "pad.stopped.keeps" : "kiosk.stopped.leave")}</p>
         </div>
-        <p className={`${css.text} ${css.hint}`}>
-          {say(
-            screen.keeps
-              ? "screen.stopped.keeps"
-              : mayStop && screen.resumable
-                ? "rest.waits"
-                : "screen.stopped.hint",
-          )}
-        </p>
-        {of > 1 && <p className={parts.which}>{say("kiosk.printing.place", { place, of })}</p>}
-        {impressions !== undefined && (
-          <p className={css.figure}>
-            {say("screen.result.partly", { out: count(impressions), n: expected })}
+      </div>
+    </div>
+  );
+}
+
+interface RestScreenProps {
+  readonly screen: ScreenOf<"basket">;
+  readonly stop: NonNullable<ScreenOf<"basket">["stop"]>;
+}
+
+/** Screen after a print was stopped to be finished elsewhere: what came out, and the price of the rest. */
+export function RestScreen({ screen, stop }: RestScreenProps) {
+  const { say, count, money, printerName } = useWording();
+  const priceAt = usePriceAtPrinter();
+  const [first] = useState(screen.at?.[0]);
+  const printers = screen.order?.printers.toSorted(
+    (a, b) => Number(b.printer === first) - Number(a.printer === first),
+  );
+  return (
+    <div className={tiles.body}>
+      <div className={tiles.beside} data-trouble>
+        <PrinterPicture />
+        <div>
+          <Heading>{say("kiosk.stopped")}</Heading>
+          <p className={css.text}>
+            {say("kiosk.stopped.paid", {
+              n: stop.impressions,
+              of: count(stop.expected),
+              charged: money(stop.charged),
+            })}
           </p>
-        )}
-      </ScreenBody>
-      <ButtonBar>
-        <KeyButton keys="*" icon={IconLogout} label={say("kiosk.stopped.leave")} />
-        {mayStop && <KeyButton keys="1" icon={IconHourglass} label={say("kiosk.stopped.wait")} />}
-        {/* Force the state to "stopped", because the box polls a printer's state less often than its current job. */}
-        <PrinterStates only={[printer]} state="stopped" />
-        {/* Both keys stop the print and leave its rest, and a small screen has no room for both. */}
-        {mayStop ? (
-          <KeyButton keys="2" kind="main" icon={IconReceiptRefund} label={say("kiosk.stopped.stop")} />
-        ) : (
-          screen.resumable && (
-            <KeyButton keys="3" kind="main" icon={IconArrowRight} label={say("rest.finish")} />
-          )
-        )}
-      </ButtonBar>
-    </>
+          <Tiles>
+            {printers?.map((choice) => (
+              <Tile
+                key={choice.printer}
+                act={{ on: "printer", printer: choice.printer }}
+                lead={<Mark isRound />}
+                isChosen={screen.at?.includes(choice.printer)}
+                label={say("kiosk.finish.at", { printer: printerName(choice.printer) })}
+                note={<PrinterStatus name={choice.printer} />}
+                price={priceAt(choice)}
+              />
+            ))}
+          </Tiles>
+          <OrderNotices screen={screen} />
+        </div>
+      </div>
+    </div>
   );
 }
 
@@ -97,55 +159,40 @@ function CurrentDocument({ screen: { title: name, place, of } }: { readonly scre
   );
 }
 
-/** Above this many pages, show only a count and a bar instead of one icon per page. */
-const maxSheetIcons = 10;
+/** Above this many pages, show a bar instead of one sheet per page. */
+const maxSheetIcons = 16;
 
-function SheetProgress({ screen }: { readonly screen: PrintingState }) {
-  const { say, count } = useWording();
-  const { expected, impressions } = screen;
-  const printed = impressions ?? 0;
-  // Some printers report no progress. Show only the expected pages then, because "0 printed" would mislead.
-  const figure =
-    impressions === undefined
-      ? say("screen.pages", { n: expected })
-      : say("screen.result.partly", { out: count(printed), n: expected });
-  return (
-    <div className={parts.output}>
-      {expected <= maxSheetIcons && (
-        <div className={parts.sheets} aria-hidden>
-          {Array.from({ length: expected }, (_, index) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a sheet is nothing but its place
-            <i key={index} data-out={index < printed} />
-          ))}
-        </div>
-      )}
-      <p className={css.figure}>{figure}</p>
+function SheetProgress({ screen: { expected, impressions = 0 } }: { readonly screen: PrintingState }) {
+  const { say } = useWording();
+  if (expected > maxSheetIcons)
+    return (
       <progress
         className={parts.bar}
-        max={Math.max(1, expected)}
-        value={printed}
+        max={expected}
+        value={impressions}
         aria-label={say("kiosk.printing.sheets")}
       />
+    );
+  return (
+    <div className={parts.sheets} aria-hidden>
+      {Array.from({ length: expected }, (_, index) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: a sheet is nothing but its place
+        <i key={index} data-out={index < impressions} />
+      ))}
     </div>
   );
 }
 
-function ProgressStatus({ screen }: { readonly screen: ScreenOf<"releasing"> }) {
+function ProgressStatus({ screen }: { readonly screen: PrintingState }) {
   const wording = useWording();
-  const { say, reasons } = wording;
-  const { progress, stopping } = screen;
-  const isStalled = progress === "waiting" && screen.reasons.length > 0 && !stopping;
-  const statusText = describeProgress(screen, wording);
+  const { progress, stopping, reasons } = screen;
+  const isStalled = progress === "waiting" && reasons.length > 0 && !stopping;
   return (
-    <div className={parts.now} role="status">
-      {statusText !== "" && <Spinner size="sm" />}
-      <p className={css.text}>{statusText}</p>
-      {isStalled && (
-        <p className={css.warning}>
-          {say("screen.releasing.standstill", { reasons: reasons(screen.reasons) })}
-        </p>
-      )}
-    </div>
+    <p className={css.text} role="status">
+      {isStalled
+        ? wording.say("screen.releasing.standstill", { reasons: wording.reasons(reasons) })
+        : describeProgress(screen, wording)}
+    </p>
   );
 }
 
@@ -154,7 +201,7 @@ function describeProgress(
   { say }: Wording,
 ): string {
   if (stopping) return say("screen.releasing.stopping");
-  if (progress === "printing") return "";
+  if (progress === "printing") return say("kiosk.help.printing.1");
   if (progress !== "waiting") return say("screen.releasing.sending");
   return ahead > 1 ? say("screen.releasing.ahead", { n: ahead }) : say("screen.releasing.waiting");
 }

@@ -1,17 +1,15 @@
 // Screen that asks the user something before a document prints. The user either confirms a question from a
 // print rule, or picks the activity that the job is for. A long list of activities has a search.
-import { IconArrowLeft, IconDots, IconPrinter, IconSearch } from "@tabler/icons-react";
+import { IconArrowLeft, IconDots, IconSearch } from "@tabler/icons-react";
 import { useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
 import { useFields } from "../shared/fields.ts";
 import { maxLengthOf } from "../shared/limits.ts";
-import { ButtonBar, Heading, KeyBadge, KeyButton, ScreenBody, TouchButton } from "./controls.tsx";
-import { usePress } from "./keys.ts";
-import css from "./kiosk.module.css";
-import { rowsPerColumn, rowsPerLargeColumn } from "./list.tsx";
-import tiles from "./rows.module.css";
+import { ButtonBar, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import type { ScreenOf } from "./screens.ts";
 import { TextEntry } from "./text-entry.tsx";
+import tiles from "./tiles.module.css";
+import { Tile, Tiles } from "./tiles.tsx";
 import { useWording } from "./wording.ts";
 
 type QuestionState = ScreenOf<"question">;
@@ -22,27 +20,12 @@ export function QuestionScreen({ screen }: { readonly screen: QuestionState }) {
   return (
     <>
       <ScreenBody center>
-        <Heading>{screen.text || say("refused.rule-asks")}</Heading>
+        <Heading quiet>{screen.text || say("refused.rule-asks")}</Heading>
       </ScreenBody>
       <ButtonBar>
         <KeyButton keys="*" icon={IconArrowLeft} label={say("kiosk.price.keep")} />
-        <KeyButton keys="#" kind="main" icon={IconPrinter} label={say("job.agree")} />
       </ButtonBar>
     </>
-  );
-}
-
-function ChoiceRow({ keys, label }: { readonly keys: string; readonly label: string }) {
-  const press = usePress();
-  return (
-    <TouchButton className={tiles.row} onClick={() => press(keys)}>
-      <KeyBadge of={keys} />
-      <span className={tiles.name} dir="auto">
-        {label}
-      </span>
-      {/* This empty grid cell makes the grid give the label the row's full height. */}
-      <span />
-    </TouchButton>
   );
 }
 
@@ -87,43 +70,34 @@ function ActivityPicker({ screen, choices }: ActivityPickerProps) {
     );
   const isLong = total > choices.length || search !== undefined;
   return (
-    <>
-      <ScreenBody>
+    <div className={tiles.body}>
+      <div className={tiles.heading}>
         <Heading quiet>{question}</Heading>
-        {search !== undefined && choices.length === 0 && (
-          <p className={css.text}>{say("kiosk.activity.none", { search })}</p>
-        )}
-        <div
-          className={tiles.rows}
-          data-many={choices.length > rowsPerColumn}
-          data-full={choices.length > rowsPerLargeColumn}
-        >
-          {choices.map((choice, i) => (
-            <ChoiceRow key={choice} keys={String(i + 1)} label={choice} />
-          ))}
-        </div>
-      </ScreenBody>
-      <ButtonBar>
-        <KeyButton
-          keys="*"
-          icon={IconArrowLeft}
-          label={say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep")}
-        />
-        {total > choices.length && choices.length > 0 && (
-          <KeyButton keys="0" icon={IconDots} label={say("kiosk.activity.more")} />
-        )}
+      </div>
+      <Tiles key={choices[0]} columns="wide">
         {isLong && (
-          <KeyButton
-            kind="main"
-            icon={IconSearch}
+          <Tile
+            lead={<IconSearch aria-hidden />}
             label={searchLabel}
+            note={search !== undefined && choices.length === 0 && say("kiosk.activity.none", { search })}
             act={() => {
               form.setValues({ search: "" });
               setTyping(true);
             }}
           />
         )}
-      </ButtonBar>
-    </>
+        {choices.map((choice, index) => (
+          <Tile key={choice} act={String(index + 1)} label={choice} />
+        ))}
+        {total > choices.length && choices.length > 0 && (
+          <Tile act="0" lead={<IconDots aria-hidden />} label={say("kiosk.activity.more")} />
+        )}
+        <Tile
+          act="*"
+          lead={<IconArrowLeft aria-hidden />}
+          label={say(screen.copies ? "kiosk.copies.none" : "kiosk.price.keep")}
+        />
+      </Tiles>
+    </div>
   );
 }

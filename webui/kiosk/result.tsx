@@ -1,11 +1,10 @@
 // Result screen: what was printed, its price, any refund, and the jobs still waiting.
-import { IconCircleCheck, IconCopy, IconList, IconLogout } from "@tabler/icons-react";
+import { IconCircleCheck, IconCopy, IconList } from "@tabler/icons-react";
 import { restOfferSentences } from "../../daemon/words/rest.ts";
 import { ButtonBar, Heading, KeyButton, ScreenBody, WarningEmblem } from "./controls.tsx";
 import { isOutcomeUnknown, useJobWording } from "./job-wording.ts";
 import css from "./kiosk.module.css";
 import parts from "./parts.module.css";
-import { PrinterStates } from "./printers.tsx";
 import type { EndedJob, ScreenOf } from "./screens.ts";
 import { useWording } from "./wording.ts";
 
@@ -42,8 +41,6 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
       <ButtonBar>
         {waiting > 0 && <KeyButton keys="#" icon={IconList} label={say("kiosk.result.list")} />}
         {waiting === 0 && copies && <KeyButton keys="#" icon={IconCopy} label={say("kiosk.copies.make")} />}
-        <PrinterStates />
-        <KeyButton keys="*" kind="main" icon={IconLogout} label={say("kiosk.leave")} />
       </ButtonBar>
     </>
   );

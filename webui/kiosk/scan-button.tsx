@@ -3,7 +3,7 @@ import { IconScan } from "@tabler/icons-react";
 import { useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useApi } from "../shared/queries.ts";
-import { KeyButton } from "./controls.tsx";
+import { Tile } from "./tiles.tsx";
 import { useWording } from "./wording.ts";
 
 const ScanPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.default));
@@ -23,6 +23,11 @@ const uploadRefreshMs = 4_000;
  */
 let dismissedUpload: string | undefined;
 
+export function useCanScan(): boolean {
+  const { data } = useApi("GET /api/v1/kiosk/scan", { gcTime: 0, networkMode: "always" });
+  return data !== undefined && data.scanners.length > 0 && data.targets.length > 0;
+}
+
 export function ScanButton() {
   const { say } = useWording();
   const [isOpen, setOpen] = useState(false);
@@ -32,16 +37,18 @@ export function ScanButton() {
     gcTime: 0,
     networkMode: "always",
   });
+  const canScan = useCanScan();
   if (!data) return null;
   const showsCutUpload = !isOpen && data.cutUpload !== undefined && data.cutUpload !== dismissed;
   const dismiss = (): void => {
     dismissedUpload = data.cutUpload;
     setDismissed(data.cutUpload);
   };
-  const canScan = data.scanners.length > 0 && data.targets.length > 0;
   return (
     <>
-      {canScan && <KeyButton icon={IconScan} label={say("kiosk.scan")} act={() => setOpen(true)} />}
+      {canScan && (
+        <Tile lead={<IconScan aria-hidden />} label={say("kiosk.scan")} act={() => setOpen(true)} />
+      )}
       {canScan && isOpen && <ScanPanel scan={data} close={() => setOpen(false)} />}
       {showsCutUpload && <CutUploadPanel close={dismiss} />}
     </>

@@ -13,6 +13,6 @@ export function CurrentScreen({ screen, view }: { readonly screen: KioskScreen; 
   return isSignInState(screen) ? (
     <SignInScreen screen={screen} portal={view.portal} />
   ) : (
-    <SessionScreen screen={screen} />
+    <SessionScreen screen={screen} portal={view.portal} />
   );
 }

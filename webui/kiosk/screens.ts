@@ -4,6 +4,9 @@ import type { KioskScreen, KioskTouch, KioskView } from "../../daemon/features/t
 export type { KioskScreen, KioskTouch, KioskView };
 export type ScreenOf<S extends KioskScreen["state"]> = Extract<KioskScreen, { readonly state: S }>;
 export type ListRow = ScreenOf<"list">["rows"][number];
+export type Order = NonNullable<ScreenOf<"list">["order"]>;
+export type Remedy = NonNullable<ScreenOf<"job">["ways"]>[number];
+export type SessionState = Extract<KioskScreen, { readonly person: string }>;
 export type EndedJob = ScreenOf<"result">["ended"][number];
 export type Problem = ScreenOf<"message">["problem"];
 
@@ -28,7 +31,6 @@ export const isSignInState = (screen: KioskScreen): screen is SignInState => sig
  * the displayed data does. The kiosk uses it to ignore touches that were meant for the previous layout.
  */
 export const stageOf = (screen: KioskScreen): string => {
-  if (screen.state === "job" && screen.more) return "more";
   if (screen.state === "pages") return `pages ${screen.from}`;
   if (screen.state === "payer") return `payer ${screen.page}`;
   if (screen.state === "choices") return `choices ${screen.option} ${screen.page}`;

@@ -1,32 +1,69 @@
 // Maps each state of a user's session to its screen. A new state fails to compile until it has a screen.
+import { useState } from "react";
 import { PayerScreen } from "./payer.tsx";
 import { lazyComponent } from "../shared/lazy-component.tsx";
-import { BasketScreen, DeletionScreen, PriceChangedScreen } from "./basket.tsx";
+import { DeletionScreen, PriceChangedScreen } from "./confirmations.tsx";
 import { CardSaleScreen } from "./card-sale.tsx";
 import { OptionsScreen } from "./choices.tsx";
 import { JobScreen, NumberEntryScreen } from "./job.tsx";
-import { JobListScreen } from "./list.tsx";
+import { EmptyList, JobListScreen } from "./list.tsx";
 import { MessageScreen, NoticeScreen, OpeningScreen } from "./notice.tsx";
 import { CardPaymentScreen, ChangeScreen } from "./paying.tsx";
-import { PrintingScreen, StoppedScreen } from "./printing.tsx";
+import { PrinterChoice } from "./printer-choice.tsx";
+import { PrintingScreen, RestScreen, StoppedScreen } from "./printing.tsx";
 import { QuestionScreen } from "./question.tsx";
 import { ResultScreen } from "./result.tsx";
-import type { KioskScreen, SignInState } from "./screens.ts";
+import type { Remedy, SessionState } from "./screens.ts";
+import { SessionKeys } from "./session-keys.tsx";
 
 const SecretScreen = lazyComponent(() => import("./unlock-document.tsx").then((file) => file.default));
 
-export type SessionState = Exclude<KioskScreen, SignInState | { readonly state: "countdown" }>;
+interface SessionScreenProps {
+  readonly screen: SessionState;
+  readonly portal: string;
+}
 
-export default function SessionScreen({ screen }: { readonly screen: SessionState }) {
+export default function SessionScreen({ screen, portal }: SessionScreenProps) {
+  // What was opened or ticked on one screen is not carried to the next, nor to the next person.
+  return <FramedScreen key={`${screen.state} ${screen.person}`} screen={screen} portal={portal} />;
+}
+
+function FramedScreen({ screen, portal }: SessionScreenProps) {
+  const [isChoosing, setChoosing] = useState(false);
+  const [ticked, setTicked] = useState<Remedy>();
+  const remedy =
+    screen.state === "job" ? screen.ways?.find(({ change }) => change.way === ticked?.change.way) : undefined;
+  return (
+    <>
+      {isChoosing && screen.order ? (
+        <PrinterChoice order={screen.order} chosen={screen.at ?? []} close={() => setChoosing(false)} />
+      ) : (
+        <Body screen={screen} portal={portal} remedy={remedy} choose={setTicked} />
+      )}
+      <SessionKeys screen={screen} remedy={remedy} isChoosing={isChoosing} setChoosing={setChoosing} />
+    </>
+  );
+}
+
+interface BodyProps extends SessionScreenProps {
+  readonly remedy: Remedy | undefined;
+  readonly choose: (remedy: Remedy | undefined) => void;
+}
+
+function Body({ screen, portal, remedy, choose }: BodyProps) {
   switch (screen.state) {
     case "opening":
       return <OpeningScreen screen={screen} />;
     case "told":
       return <MessageScreen screen={screen} />;
     case "list":
-      return <JobListScreen screen={screen} />;
+      return screen.jobs === 0 ? (
+        <EmptyList screen={screen} portal={portal} />
+      ) : (
+        <JobListScreen screen={screen} />
+      );
     case "job":
-      return <JobScreen screen={screen} />;
+      return <JobScreen screen={screen} remedy={remedy} choose={choose} />;
     case "payer":
       return <PayerScreen screen={screen} />;
     case "choices":
@@ -37,7 +74,11 @@ export default function SessionScreen({ screen }: { readonly screen: SessionStat
     case "secret":
       return <SecretScreen screen={screen} />;
     case "basket":
-      return <BasketScreen screen={screen} />;
+      return screen.stop ? (
+        <RestScreen screen={screen} stop={screen.stop} />
+      ) : (
+        <JobListScreen screen={screen} />
+      );
     case "change":
       return <ChangeScreen screen={screen} />;
     case "card-sale":

@@ -2,22 +2,14 @@
 // not validated against them.
 import { z } from "zod";
 import { alertCauses } from "../../domain/reports/alert.ts";
-import { layouts } from "../../domain/jobs/document.ts";
-import { finishings } from "../../domain/jobs/finishings.ts";
+import { optionalFlag, optionalInt, optionalMoney, optionalString, refusal } from "./described-fields.ts";
+import { describedScreen } from "./described-screens.ts";
 import { meterReading } from "./meter-reading.ts";
 import { paymentMeans } from "../../domain/money/movement.ts";
-import { omittedOptions } from "../../domain/jobs/ticket-adaptation.ts";
 import { closingSpans, tillActs } from "../../domain/money/till.ts";
-import { noticeEvents } from "../../domain/reports/user-notification.ts";
-import { offeredUse, offerView } from "./offered-pages.ts";
+import { offeredUse } from "./offered-pages.ts";
 import { priceLine } from "./price-line.ts";
-import { moneyOut, optionName, purse, purseStanding, time } from "./shapes.ts";
-import { sizeOutcomes } from "../../domain/jobs/size-change.ts";
-
-const optionalFlag = z.literal(true).exactOptional();
-const optionalString = z.string().exactOptional();
-const optionalInt = z.int().exactOptional();
-const optionalMoney = moneyOut.exactOptional();
+import { moneyOut, time } from "./shapes.ts";
 
 const actor = z.object({ kind: z.enum(["user", "operator", "box"]), name: z.string() });
 
@@ -160,9 +152,6 @@ const auditRow = z.object({
     .exactOptional(),
 });
 
-const facts = z.record(z.string(), z.union([z.string(), z.number()]));
-const refusal = z.object({ refused: z.string(), with: facts.exactOptional() });
-
 const attemptRow = z.object({
   ...rowBase,
   kind: z.literal("attempt"),
@@ -194,296 +183,6 @@ const meterRow = z.object({
   legs: z.array(leg),
 });
 
-const problem = z.union([refusal, z.object({ fault: z.string() })]);
-
-const payer = z.object({ pays: purseStanding.exactOptional(), keys: optionalString }).exactOptional();
-
-const listedJob = z.object({
-  paidBy: purseStanding.exactOptional(),
-  job: z.string(),
-  title: z.string(),
-  chosen: z.boolean(),
-  impressions: optionalInt,
-  color: z.boolean(),
-  copies: z.int(),
-  printer: optionalString,
-  price: optionalMoney,
-  offer: offerView.exactOptional(),
-  refusal: refusal.exactOptional(),
-  stopped: z.array(z.string()).exactOptional(),
-  leavesOut: z.array(z.enum(omittedOptions)).exactOptional(),
-  resized: z
-    .array(
-      z.object({ outcome: z.enum(sizeOutcomes), from: z.string(), to: z.string(), percent: optionalInt }),
-    )
-    .exactOptional(),
-  away: z.object({ box: z.string(), seenAt: time.exactOptional() }).exactOptional(),
-  ruled: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])).exactOptional(),
-  ruledActivity: z.string().exactOptional(),
-  nearest: z.object({ printer: z.string(), price: moneyOut, here: z.boolean() }).exactOptional(),
-  checking: z.boolean(),
-  twoSided: optionalFlag,
-  sentTwice: optionalFlag,
-  colorEstimated: optionalFlag,
-  lock: z.enum(["document", "pin"]).exactOptional(),
-});
-
-const order = z
-  .object({
-    rows: z.array(listedJob),
-    count: z.int(),
-    impressions: z.int(),
-    total: moneyOut,
-    missing: optionalMoney,
-    repriced: z.boolean(),
-    at: z.array(z.string()),
-    printers: z.array(
-      z.object({ printer: z.string(), price: optionalMoney, refusal: refusal.exactOptional() }),
-    ),
-  })
-  .exactOptional();
-
-const choiceEntry = z.object({ option: optionName, value: z.string(), chosen: optionalFlag });
-
-const options = z.object({
-  copies: z.int(),
-  offers: z.enum(["color", "black"]).exactOptional(),
-  color: z.enum(["auto", "monochrome", "color"]).exactOptional(),
-  sides: z.enum(["one-sided", "two-sided-long-edge", "two-sided-short-edge"]).exactOptional(),
-  otherPrinter: z.boolean(),
-  finishing: z.enum(finishings).exactOptional(),
-  pages: optionalString,
-  layout: z.enum(layouts).exactOptional(),
-  printOptions: z.array(choiceEntry).exactOptional(),
-});
-
-const endedJob = z.object({
-  title: z.string(),
-  printer: z.string(),
-  expected: z.int(),
-  impressions: optionalInt,
-  charged: optionalMoney,
-  refunded: optionalMoney,
-  waits: z.boolean(),
-  reasons: z.array(z.string()).exactOptional(),
-  review: optionalString,
-  problem: problem.exactOptional(),
-});
-
-const progress = {
-  title: z.string(),
-  printer: z.string(),
-  place: z.int(),
-  of: z.int(),
-  expected: z.int(),
-  impressions: optionalInt,
-  progress: z.enum(["waiting", "sending", "printing", "stopped"]).exactOptional(),
-  ahead: optionalInt,
-  reasons: z.array(z.string()),
-  stopping: z.boolean(),
-  keeps: optionalFlag,
-};
-
-const message = z.object({
-  id: z.string(),
-  at: time,
-  event: z.enum(noticeEvents),
-  notice: z.enum(["info", "confirm"]),
-  title: optionalString,
-  job: optionalString,
-  credited: optionalFlag,
-  impressions: optionalInt,
-  amount: optionalMoney,
-  refunded: optionalMoney,
-  problem: optionalString,
-  facts: facts.exactOptional(),
-});
-
-const backgroundJob = z.object({
-  printer: z.string(),
-  impressions: z.int(),
-  expected: z.int(),
-  stopped: z.boolean(),
-});
-const atPrinters = { printers: z.array(z.string()), behind: z.array(backgroundJob).exactOptional() };
-const coins = z.object({ amount: moneyOut, returnable: z.boolean() });
-const copied = z.object({ pages: z.int(), amount: moneyOut, offered: optionalFlag });
-const person = {
-  person: z.string(),
-  credit: optionalMoney,
-  debt: optionalMoney,
-  coins: coins.exactOptional(),
-  cards: optionalFlag,
-  copied: copied.exactOptional(),
-};
-const personAndTitle = { ...person, title: z.string() };
-const stateField = <const S extends string>(name: S) => ({ state: z.literal(name) });
-const covered = z.object({ count: z.int(), impressions: z.int(), total: moneyOut });
-
-const plainScreens = [
-  z.object({
-    ...stateField("idle"),
-    ...atPrinters,
-    terminal: z.string(),
-    cutOff: optionalFlag,
-    sellsCards: optionalMoney,
-  }),
-  z.object({ ...stateField("identify"), ...atPrinters, queue: z.string() }),
-  z.object({ ...stateField("code"), digits: z.int() }),
-  z.object(stateField("checking")),
-  z.object({ ...stateField("pin"), digits: z.int(), problem: problem.exactOptional() }),
-  z.object({ ...stateField("message"), problem }),
-  z.object({ ...stateField("opening"), ...person }),
-  z.object({
-    ...stateField("told"),
-    ...person,
-    message,
-    place: z.int(),
-    of: z.int(),
-    busy: z.boolean(),
-    jobs: z.int(),
-  }),
-  z.object({
-    ...stateField("list"),
-    ...person,
-    rows: z.array(listedJob),
-    jobs: z.int(),
-    allRows: z.array(listedJob).exactOptional(),
-    order,
-    unlisted: z.int(),
-    payer,
-    chosen: z.int(),
-    choosable: z.int(),
-    total: moneyOut,
-    page: z.int(),
-    pages: z.int(),
-    unchosen: optionalFlag,
-  }),
-  z.object({
-    ...stateField("job"),
-    ...person,
-    row: listedJob,
-    order,
-    payer,
-    options,
-    more: optionalFlag,
-    missing: optionalMoney,
-    repriced: z.boolean(),
-    takesCard: optionalFlag,
-  }),
-  z.object({ ...stateField("copies"), ...personAndTitle, now: z.int(), digits: z.string() }),
-  z.object({
-    ...stateField("pages"),
-    ...personAndTitle,
-    now: z.int(),
-    digits: z.string(),
-    from: optionalInt,
-  }),
-  z.object({
-    ...stateField("choices"),
-    ...person,
-    option: optionName.exactOptional(),
-    entries: z.array(choiceEntry),
-    page: z.int(),
-    pages: z.int(),
-    price: optionalMoney,
-  }),
-  z.object({
-    ...stateField("secret"),
-    ...personAndTitle,
-    lock: z.enum(["document", "pin"]),
-    digits: z.int(),
-    busy: z.boolean(),
-    problem: problem.exactOptional(),
-  }),
-  z.object({
-    ...stateField("payer"),
-    ...person,
-    choices: z.array(purseStanding),
-    chosen: purse.exactOptional(),
-    copies: optionalFlag,
-    page: z.int(),
-    pages: z.int(),
-  }),
-  z.object({
-    ...stateField("basket"),
-    ...person,
-    payer,
-    rows: z.array(listedJob),
-    total: moneyOut,
-    impressions: z.int(),
-    missing: optionalMoney,
-    order,
-    covered: covered.exactOptional(),
-    otherPrinter: z.boolean(),
-    repriced: z.boolean(),
-    takesCard: optionalFlag,
-    digitsChoose: optionalFlag,
-  }),
-  z.object({
-    ...stateField("change"),
-    ...person,
-    code: optionalString,
-    amount: optionalMoney,
-    problem: problem.exactOptional(),
-  }),
-  z.object({
-    ...stateField("card-sale"),
-    ...person,
-    price: moneyOut,
-    ready: z.boolean(),
-    busy: z.boolean(),
-    login: optionalString,
-    balance: optionalMoney,
-  }),
-  z.object({ ...stateField("paying"), ...person, amount: moneyOut }),
-  z.object({ ...stateField("deleting"), ...person, titles: z.array(z.string()), busy: z.boolean() }),
-  z.object({ ...stateField("notice"), ...person, problem, jobs: z.int() }),
-  z.object({ ...stateField("releasing"), ...person, ...progress }),
-  z.object({ ...stateField("stopped"), ...person, ...progress, mayStop: z.boolean() }),
-  z.object({
-    ...stateField("question"),
-    ...personAndTitle,
-    text: z.string(),
-    copies: optionalFlag,
-    choices: z.array(z.string()).exactOptional(),
-    total: optionalInt,
-    search: optionalString,
-  }),
-  z.object({
-    ...stateField("price-changed"),
-    ...personAndTitle,
-    printer: z.string(),
-    before: moneyOut,
-    cutOff: optionalFlag,
-    total: moneyOut,
-    effect: z
-      .object({
-        becomes: z.array(z.enum(["black", "two-sided", "confidential", "watermark"])),
-        activity: z.string().exactOptional(),
-      })
-      .exactOptional(),
-  }),
-  z.object({
-    ...stateField("result"),
-    ...person,
-    ended: z.array(endedJob),
-    offered: optionalFlag,
-    impressions: z.int(),
-    charged: moneyOut,
-    refunded: moneyOut,
-    waiting: z.int(),
-    copies: optionalFlag,
-    sealed: optionalFlag,
-  }),
-] as const;
-
-/**
- * The schema of a kiosk's countdown screen. It is shown over another screen (`under`), which is never itself
- * a countdown.
- */
-const countdown = z.object({ ...stateField("countdown"), seconds: z.int(), under: z.union(plainScreens) });
-
 /**
  * The fields that all ledger rows share. They are repeated beside the union of row types, for client
  * generators that do not support unions.
@@ -497,5 +196,5 @@ const anyRow = {
 /** The schemas, by their names in the OpenAPI description. */
 export const documentedSchemas = {
   Row: z.union([moneyRow, tillRow, jobRow, auditRow, attemptRow, alertRow, meterRow]).meta(anyRow),
-  KioskScreen: z.union([...plainScreens, countdown]),
+  KioskScreen: describedScreen,
 } as const;

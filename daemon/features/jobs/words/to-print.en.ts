@@ -20,7 +20,6 @@ export const toPrint = {
   "kiosk.portal.hint": "Scan this code with your phone.",
   "kiosk.portal.code": "Code of the page {address}",
   "kiosk.cheaper": "{price} at {printer}",
-  "kiosk.print.at": "Print at {printer}",
   "admin.printer.code": "QR code of the printer",
   "admin.printer.code.hint": "Stick this code on the printer. Phones open the portal with it.",
   "admin.printer.code.take": "Download the code",

@@ -24,7 +24,6 @@ export const toPrint: Translation<typeof english> = {
   "kiosk.portal.hint": "Scannez ce code avec votre téléphone.",
   "kiosk.portal.code": "Code de la page {address}",
   "kiosk.cheaper": "{price} à {printer}",
-  "kiosk.print.at": "Imprimer à {printer}",
   "admin.printer.code": "Code QR de l'imprimante",
   "admin.printer.code.hint": "Collez ce code sur l'imprimante. Les téléphones y ouvrent le portail.",
   "admin.printer.code.take": "Télécharger le code",

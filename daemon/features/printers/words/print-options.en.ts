@@ -142,7 +142,6 @@ export const printOptions = {
   "keys.choices.more": "1–4 choose   0 more   * back",
   "kiosk.choices.more": "More ({page}/{pages})",
   "kiosk.choices.set": { one: "{n} option", other: "{n} options" },
-  "kiosk.choices.done": "Done",
   "portal.line.paper-type": {
     one: "{paper}, {n} sheet at {price}: {amount}",
     other: "{paper}, {n} sheets at {price}: {amount}",

@@ -146,7 +146,6 @@ export const printOptions: Translation<typeof english> = {
   "keys.choices.more": "1–4 choisir   0 suite   * retour",
   "kiosk.choices.more": "Suite ({page}/{pages})",
   "kiosk.choices.set": { one: "{n} option", other: "{n} options" },
-  "kiosk.choices.done": "Terminé",
   "portal.line.paper-type": {
     one: "{paper}, {n} feuille à {price} : {amount}",
     other: "{paper}, {n} feuilles à {price} : {amount}",

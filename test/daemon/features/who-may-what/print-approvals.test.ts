@@ -29,6 +29,10 @@ test("an administrator lists pending print approvals and decides each once, in t
   const { stdout } = await run("list");
   assert.match(stdout, new RegExp(`${jobs[0]}/1 +ann +2 +0 +€0\\.10 +martin`));
   assert.doesNotMatch(stdout, /Essay/);
+  assert.match(
+    (await runQuoinInProcess(["job", "list", "--data", it.data])).stdout,
+    /Awaiting approval from martin/i,
+  );
   assert.equal((await run("approve", "Essay")).code, 2);
   assert.equal((await run("approve", `${jobs[0]}/1`)).code, 0);
   assert.equal((await run("decline", `${jobs[1]}/1`, "--reason", "Too long")).code, 0);

@@ -1,0 +1,153 @@
+// Walks through the screens of a session at a terminal with many printers and documents. In every size and
+// language nothing leaves the screen, and the three keys keep their boxes.
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
+import { needs } from "../../setup/tools.ts";
+import { printJob, type TestBox } from "../box-process.ts";
+import { addLibrary, pagesOn, sendThesis } from "../finish-fixture.ts";
+import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
+// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
+import { illegible } from "../illegible.mjs";
+import { openKioskScreen } from "../kiosk-screen.ts";
+import { addPerson } from "../box-process.ts";
+
+const options = { skip: needs("chromium-headless-shell"), timeout: 600_000 };
+const medium = { width: 800, height: 480 };
+const sizes = [{ width: 480, height: 320 }, { width: 1280, height: 800 }, medium];
+const otherLanguages = ["en"] as const;
+
+const keyBoxes = `[...document.querySelectorAll("footer button")].map((key) => JSON.stringify(key.getBoundingClientRect()))`;
+/** Names the buttons of the body that reach under the keys, or are as green as the key that prints. */
+const strayButtons = `[...document.querySelectorAll("main button:not(footer *)")]
+  .filter((button) =>
+    button.getBoundingClientRect().bottom > document.querySelector("footer").getBoundingClientRect().top + 1 ||
+    getComputedStyle(button).backgroundColor === "rgb(11, 95, 89)")
+  .map((button) => "stray: " + button.textContent)`;
+
+/** Opens the terminal in every language. The French screen is the one that is touched. */
+async function openScreens(t: TestContext, box: TestBox) {
+  const french = await openKioskScreen(t, box, { size: medium, language: "fr" });
+  const screens = new Map([["fr", french]]);
+  for (const language of otherLanguages)
+    screens.set(language, await openKioskScreen(t, box, { size: medium, language }));
+  const boxes = new Map<number, readonly string[]>();
+  const problems: string[] = [];
+  const check = async (name: string, text: RegExp): Promise<void> => {
+    await french.waitForElement(french.page.getByText(text).first());
+    for (const [language, { page, resize, picture }] of screens)
+      for (const size of sizes) {
+        await resize(size);
+        const look = `frame-${name}-${size.width}-${language}`;
+        if (language === "fr") await picture(look);
+        const found = [
+          ...(await page.evaluate(illegible, { text: 20, touch: 64 })),
+          ...(await page.evaluate<string[]>(strayButtons)),
+        ];
+        problems.push(...found.map((problem) => `${look}: ${problem}`));
+        const keys = await page.evaluate<string[]>(keyBoxes);
+        assert.equal(keys.length, 3, look);
+        assert.deepEqual(keys, boxes.get(size.width) ?? keys, look);
+        boxes.set(size.width, keys);
+      }
+  };
+  const togglePrinters = async (): Promise<void> => {
+    for (const { page } of screens.values()) await page.locator("[data-key=printer]").click();
+  };
+  return { ...french, check, togglePrinters, problems };
+}
+
+/** Gives the terminal ten printers, most of them with long titles. */
+async function addPrinters({ client }: TestBox, uri: string): Promise<void> {
+  const further = Array.from({ length: 8 }, (_, n) => `room-${n}`);
+  for (const [n, printer] of further.entries())
+    await client.call("PUT /api/v1/printers/{printer}", {
+      params: { printer },
+      body: { uri, title: `Salle ${n + 11} du bâtiment des sciences` },
+    });
+  const printers = ["hall", "library", ...further];
+  await client.call("PUT /api/v1/queues/{queue}", {
+    params: { queue: "school" },
+    body: { mode: "pull", printers },
+  });
+  await client.call("PUT /api/v1/terminals/{terminal}", { params: { terminal: "hall" }, body: { printers } });
+}
+
+test(
+  "the keys never move, from an empty list to a jam that is finished elsewhere and a refusal",
+  options,
+  async (t) => {
+    const { box, printer: hall } = await startHall(t, { printer: { pageMs: 0 } });
+    const library = await addLibrary(t, box, { pageMs: 1_500 });
+    await addPrinters(box, library.uri);
+    const { card, press, pick, turnTo, openOptions, check, togglePrinters, problems } = await openScreens(
+      t,
+      box,
+    );
+    await card();
+    await check("nothing", /Aucun document à imprimer/);
+    await sendThesis(box, 14);
+    await press(/Thesis.*0,70/);
+    await togglePrinters();
+    await check("printers", /Où imprimer ces 14 pages/);
+    await togglePrinters();
+    hall.jam(6);
+    await press(/Imprimer 14 pages.*0,70/);
+    await check("jam", /Terminer à library/);
+    await press(/Terminer à library/);
+    await check("rest", /6 pages sorties sur 14, payées 0,30/);
+    await press(/Imprimer 8 pages.*0,16/);
+    await check("printing", /Page \d sur 8/);
+    await waitForEndedJobs(box, 2);
+    await check("result", /8 pages imprimées/);
+    assert.deepEqual(
+      [pagesOn(hall), pagesOn(library)],
+      [
+        [1, 2, 3, 4, 5, 6],
+        [7, 8, 9, 10, 11, 12, 13, 14],
+      ],
+    );
+    assert.equal((await fetchUser(box)).balance, 50_000 - 6 * 500 - 8 * 200);
+
+    const titles = Array.from(
+      { length: 11 },
+      (_, n) => `Exposé sur les volcans d'Auvergne et leur histoire ${n}.pdf`,
+    );
+    for (const title of [...titles, "Affiche"])
+      await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", title);
+    await waitForPricedJobs(box, 12);
+    await press("Voir la liste");
+    await pick(/Affiche/);
+    await check("list", /^3 pages$/);
+    await openOptions(/Affiche/);
+    await check("options", /1 exemplaire/);
+    await pick("1 exemplaire");
+    await check("copies", /Combien de copies/);
+    await press("Retour");
+    await pick("Supprimer");
+    await check("delete", /Supprimer ce document/);
+    await press("Garder");
+
+    await box.quoin("quota", "set", "user:amelie", "--pages", "16", "--period", "month");
+    await openOptions(/Affiche.*hors quota/);
+    await pick(/Imprimer les 2 premières pages/);
+    await check("refusal", /Renouvellement le 1er/);
+    await press(/Imprimer 2 pages/);
+    assert.equal((await waitForEndedJobs(box, 3))[2]?.impressions, 2);
+
+    await addPerson(box, { login: "martin", name: "Mme Martin", card: "BADA55" });
+    await box.quoin("quota", "set", "user:amelie", "--pages", "100", "--period", "month");
+    const action = { do: "approve", approver: { kind: "person", name: "martin" } } as const;
+    await box.client.call("PUT /api/v1/rules", {
+      body: { rules: [{ id: "colour", when: { color: true }, action }] },
+    });
+    await press("Voir la liste");
+    await pick(/10\.pdf.*accord requis/);
+    await check("approval", /Demander l'accord/);
+    await pick("Demander l'accord");
+    await press("Continuer");
+    await turnTo(/Attend l'accord/);
+    await check("awaited", /Attend l'accord de Mme Martin/);
+    assert.deepEqual(problems, []);
+  },
+);
