@@ -9,6 +9,7 @@ import type { TestContext } from "node:test";
 import type { AxeResults, RunOptions } from "axe-core";
 import { type Browser, chromium, type Download, type Page } from "playwright-core";
 import { defined } from "../../daemon/domain/defined.ts";
+import { type Language, locales } from "../../daemon/words/languages.ts";
 import { isQuickRun, leaveForRest } from "../runner/quick.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import type { TestBox } from "./box-process.ts";
@@ -31,7 +32,7 @@ export const sizes = {
 
 export interface WindowOptions {
   readonly size?: keyof typeof sizes | { readonly width: number; readonly height: number };
-  readonly language?: "fr" | "en";
+  readonly language?: Language;
   readonly scheme?: "light" | "dark";
   /** The browser's time zone; the machine's by default. */
   readonly zone?: string;
@@ -101,7 +102,7 @@ export async function openWindow(
   const viewport = typeof size === "string" ? sizes[size] : size;
   const context = await browser.newContext({
     viewport,
-    locale: language === "fr" ? "fr-FR" : "en-GB",
+    locale: locales[language] ?? language,
     colorScheme: scheme,
     reducedMotion: "reduce",
     ...defined({ timezoneId: zone }),

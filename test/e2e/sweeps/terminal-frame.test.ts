@@ -15,7 +15,8 @@ import { addPerson } from "../box-process.ts";
 const options = { skip: needs("chromium-headless-shell"), timeout: 600_000 };
 const medium = { width: 800, height: 480 };
 const sizes = [{ width: 480, height: 320 }, { width: 1280, height: 800 }, medium];
-const otherLanguages = ["en"] as const;
+/** German has the longest words. */
+const otherLanguages = ["en", "de"];
 
 const keyBoxes = `[...document.querySelectorAll("footer button")].map((key) => JSON.stringify(key.getBoundingClientRect()))`;
 /** Names the buttons of the body that reach under the keys, or are as green as the key that prints. */
@@ -25,7 +26,7 @@ const strayButtons = `[...document.querySelectorAll("main button:not(footer *)")
     getComputedStyle(button).backgroundColor === "rgb(11, 95, 89)")
   .map((button) => "stray: " + button.textContent)`;
 
-/** Opens the terminal in every language. The French screen is the one that is touched. */
+/** Opens the terminal in several languages. The French screen is the one that is touched. */
 async function openScreens(t: TestContext, box: TestBox) {
   const french = await openKioskScreen(t, box, { size: medium, language: "fr" });
   const screens = new Map([["fr", french]]);
@@ -80,6 +81,7 @@ test(
     const { box, printer: hall } = await startHall(t, { printer: { pageMs: 0 } });
     const library = await addLibrary(t, box, { pageMs: 1_500 });
     await addPrinters(box, library.uri);
+    await box.quoin("quota", "set", "user:amelie", "--pages", "17", "--period", "month");
     const { card, press, pick, turnTo, openOptions, check, togglePrinters, problems } = await openScreens(
       t,
       box,
@@ -128,15 +130,15 @@ test(
     await check("delete", /Supprimer ce document/);
     await press("Garder");
 
-    await box.quoin("quota", "set", "user:amelie", "--pages", "16", "--period", "month");
-    await openOptions(/Affiche.*hors quota/);
-    await pick(/Imprimer les 2 premières pages/);
+    await sendThesis(box, 8);
+    await pick(/Thesis.*hors quota/);
+    await pick(/Imprimer les 3 premières pages/);
     await check("refusal", /Renouvellement le 1er/);
-    await press(/Imprimer 2 pages/);
-    assert.equal((await waitForEndedJobs(box, 3))[2]?.impressions, 2);
+    await press(/Imprimer 3 pages/);
+    assert.equal((await waitForEndedJobs(box, 3))[2]?.impressions, 3);
 
     await addPerson(box, { login: "martin", name: "Mme Martin", card: "BADA55" });
-    await box.quoin("quota", "set", "user:amelie", "--pages", "100", "--period", "month");
+    await box.quoin("quota", "set", "user:amelie", "--pages", "100", "--period", "year");
     const action = { do: "approve", approver: { kind: "person", name: "martin" } } as const;
     await box.client.call("PUT /api/v1/rules", {
       body: { rules: [{ id: "colour", when: { color: true }, action }] },
