@@ -1,8 +1,10 @@
 // Walks through the screens of a session at a terminal with many printers and documents. In every size and
 // language nothing leaves the screen, and the three keys keep their boxes.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
+import { screenshotFolder } from "../../setup/pictures.ts";
 import { needs } from "../../setup/tools.ts";
 import { printJob, type TestBox } from "../box-process.ts";
 import { addLibrary, pagesOn, sendThesis } from "../finish-fixture.ts";
@@ -36,11 +38,11 @@ async function openScreens(t: TestContext, box: TestBox) {
   const problems: string[] = [];
   const check = async (name: string, text: RegExp): Promise<void> => {
     await french.waitForElement(french.page.getByText(text).first());
-    for (const [language, { page, resize, picture }] of screens)
+    for (const [language, { page, resize }] of screens)
       for (const size of sizes) {
         await resize(size);
         const look = `frame-${name}-${size.width}-${language}`;
-        if (language === "fr") await picture(look);
+        if (language === "fr") await page.screenshot({ path: join(screenshotFolder, `${look}.png`) });
         const found = [
           ...(await page.evaluate(illegible, { text: 20, touch: 64 })),
           ...(await page.evaluate<string[]>(strayButtons)),
