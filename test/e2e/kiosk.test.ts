@@ -305,7 +305,7 @@ test("the touch screen explains a jam, offers to wait or cancel, and shows the r
   await shows("Tout n'a pas été imprimé", "refunded-480");
   await press("Quitter");
   // Stopping the job also ended the jam, so the screen must show the printer as ready again.
-  await page.getByText("prête", { exact: true }).waitFor();
+  await page.locator("header").getByText("prête", { exact: true }).waitFor();
   await showsAgain(/Présentez votre carte/, "idle-mended-480");
   assert.equal((await waitForEndedJobs(box))[0]?.charged, 500);
   assert.equal((await fetchUser(box)).reserved, 0);
