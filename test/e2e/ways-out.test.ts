@@ -54,7 +54,7 @@ test("over her quota, a pupil is told so beforehand and prints the pages that ar
   await kiosk.press(/Dossier/);
   await kiosk.page.getByText(/Il vous reste 2 pages/).waitFor();
   await kiosk.page.getByRole("button", { name: /Imprimer 1 sur 2.*0,15/ }).waitFor();
-  await kiosk.shows(/2/, "ways-basket");
+  await kiosk.shows("3 documents à imprimer", "ways-basket");
   await kiosk.pick(/Exposé/);
   await kiosk.pick(/Dossier/);
   await kiosk.pick(/Roman/);
