@@ -41,6 +41,7 @@ import {
 } from "./kept-fields-fixtures.ts";
 import { meterSamples } from "./kept-fields-meters.ts";
 import { moneySamples } from "./kept-fields-money.ts";
+import { patronSamples } from "./kept-fields-patrons.ts";
 import { settingsSamples } from "./kept-fields-settings.ts";
 import { upkeepSamples } from "./kept-fields-upkeep.ts";
 import {
@@ -321,12 +322,7 @@ export const samples: Samples<CommandName> = {
     outcome: { described: { address: `https://cas.example/${n}`, issuer: "i", certificate: "c" } },
   }),
   "remove-provider": (_, n) => ({ by, provider: n % 9 ? ("other" as ProviderName) : cas }),
-  "record-patron": (_, n) => ({
-    by,
-    user: `u-patron-${n}` as UserId,
-    displayName: "Ada",
-    patron: { barcode: "2100", category: `c${n}` },
-  }),
+  ...patronSamples,
   "record-sign-in": (world) => ({
     by,
     signIn: { id: `s${world.revision}`, proof: "p", provider: cas, named: "amelie" },
