@@ -113,6 +113,7 @@ function RequestCard({ request }: { readonly request: PrintToApprove }) {
           </Group>
           {title && <Text dir="auto">{sanitizeName(title)}</Text>}
           <Text className="figures">{facts.join(" · ")}</Text>
+          {request.colorEstimated && <Hint>{say("job.color-estimated")}</Hint>}
           {purse !== "credit" && (
             <Text size="sm">{say("purse.paid-by", { payer: purseLabel(language, purse) })}</Text>
           )}

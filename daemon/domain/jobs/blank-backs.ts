@@ -21,8 +21,16 @@ export function findBlankBacks(pages: string, blanks: readonly number[]): number
  * Whether the blank pages that the driver inserted still end up as the back of each copy's last sheet, given
  * these print options (sides, pages per side and page ranges).
  */
-export const hasBlankBacks = ({ driver }: PackedFacts, { sides, numberUp, pageRanges }: Ticket): boolean =>
-  driver?.blankBackEvery !== undefined && sides !== "one-sided" && numberUp === 1 && pageRanges === undefined;
+export const hasBlankBacks = (
+  { driver, mixedSizes }: PackedFacts,
+  { sides, numberUp, pageRanges }: Ticket,
+): boolean =>
+  driver?.blankBackEvery !== undefined &&
+  sides !== "one-sided" &&
+  numberUp === 1 &&
+  pageRanges === undefined &&
+  // Pages of different odd sizes have the same letter, and are no copies of each other.
+  (!mixedSizes || mixedSizes.places.startsWith(mixedSizes.places.slice(driver.blankBackEvery)));
 
 /**
  * Returns the description of a document's pages that its price is based on. If the file holds several copies,

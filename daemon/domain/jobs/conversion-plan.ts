@@ -18,6 +18,7 @@ import {
 } from "./document.ts";
 import { finishesOf } from "./finishings.ts";
 import { capabilitiesForFormat, isStreamed, maxCopiesOf } from "../printers/format-support.ts";
+import { findPrinterMedia } from "./paper-choice.ts";
 import { dimensionsOf, fitsOn, isSameSize, type PaperSize, paperSizes, sizeOfMedia } from "./paper-size.ts";
 import {
   type Capabilities,
@@ -38,6 +39,7 @@ import {
   type RasterType,
   sheetBackFor,
 } from "../printers/raster.ts";
+import { findMaxPageWidth, needsTurning, withPagePapers } from "./roll-pages.ts";
 import { adaptTicketToPrinter, hasColorPages } from "./ticket-adaptation.ts";
 import { zoomToOwnSize, withCommonestPaper } from "./page-fitting.ts";
 
@@ -85,6 +87,8 @@ export interface ConversionSpec {
   readonly sheet?: PaperSize;
   /** Scales each page around the centre of the sheet, after it was fitted. */
   readonly zoom?: number;
+  /** Without `sheet`: pages that are wider than this many points are turned. */
+  readonly maxWidth?: number;
   readonly dpi: number;
   /** Pixel type of a PWG or Apple raster. Defaults to sGray or sRGB. */
   readonly rasterType?: RasterType;
@@ -161,7 +165,8 @@ export function planPrint(
   const [first, ...rest] = listMissingFeatures(request);
   if (first === undefined) {
     const converted = gainsByConversion(request) ? planConversion(request, engines) : undefined;
-    return checkCollation(converted ?? { ticket, printerTicket: ticket, format }, capabilities);
+    const printerTicket = format === "application/pdf" ? withPagePapers(ticket, facts, capabilities) : ticket;
+    return checkCollation(converted ?? { ticket, printerTicket, format }, capabilities);
   }
   const [lack, ...others] = [first, ...rest].filter((feature) => !canConversionProvide(feature, request));
   if (lack !== undefined) return { lacks: chooseTarget(request) ? [lack, ...others] : [first, ...rest] };
@@ -185,7 +190,9 @@ function listMissingFeatures(request: PrintRequest): readonly Feature[] {
   if (!isRaster(format) || facts.raster === undefined || lacks.includes("document-format")) return lacks;
   const job = { sides: sidesOf(facts, ticket), isGray: ticket.color === "monochrome" };
   const isUnsure = format === "image/pwg-raster" && prefersUrf(capabilities, job.sides);
-  return fitsPrinter(facts.raster, format, capabilities, job) && !isUnsure
+  return fitsPrinter(facts.raster, format, capabilities, job) &&
+    !isUnsure &&
+    !needsTurning(facts, capabilities)
     ? lacks
     : ["document-format", ...lacks];
 }
@@ -226,9 +233,13 @@ export function planConversion(
   const conversion = buildConversionSpec(request, engines);
   if (!conversion || !listRequiredEngines(conversion, format).every((engine) => engines.includes(engine)))
     return undefined;
+  const printerTicket = buildPrinterTicket(conversion, ticket, facts, capabilities);
+  const hasOwnPages = conversion.target === "application/pdf" && !conversion.sheet;
   return {
     ticket,
-    printerTicket: buildPrinterTicket(conversion, ticket, facts, capabilities),
+    printerTicket: hasOwnPages
+      ? withPagePapers(printerTicket, facts, capabilities, conversion)
+      : printerTicket,
     making: conversion,
     format: findFormatSpelling(conversion.target, capabilities) ?? conversion.target,
   };
@@ -367,8 +378,10 @@ function buildConversionSpec(
   const copies =
     isRaster(target) || engines.includes("ghostscript") ? countEmbeddedCopies(request, target) : 1;
   const layout = planLayout(request, target);
-  const keepsSizes = target === "application/pdf" || (isRaster(format) && isRaster(target));
-  const sheet = keepsSizes && !layout && !isOnOtherPaper(ticket, facts) ? undefined : sheetOf(ticket, facts);
+  const keepsSizes =
+    target === "application/pdf" ||
+    (isRaster(format) && isRaster(target) && !needsTurning(facts, capabilities));
+  const sheet = keepsSizes && !layout && !isOnOtherPaper(ticket, facts) ? undefined : sheetOf(request);
   if (layout && !sheet) return undefined; // A layout needs a single sheet size to print and charge by.
   const impressions = impressionsInCopy(facts, layout ? ticket : { ...ticket, numberUp: 1 });
   return {
@@ -385,6 +398,7 @@ function buildConversionSpec(
       layout,
       sheet,
       zoom: sheet && zoomToOwnSize(facts, ticket, sheet),
+      maxWidth: sheet || keepsSizes ? undefined : findMaxPageWidth(capabilities),
       uncollated: copies > 1 ? ticket.uncollated : undefined,
       rasterType: isRaster(target) ? chooseType(target, capabilities, isGrayJob(request)) : undefined,
       stripHeight: target === "application/PCLm" ? capabilities.pclm?.stripHeight : undefined,
@@ -441,8 +455,10 @@ function buildPrinterTicket(
 const pictures: readonly DocumentFormat[] = ["image/jpeg", "image/pwg-raster", "image/urf"];
 
 /** Whether the conversion only re-encodes a raster, without rendering it again. */
-export const isRasterRewrite = ({ target, layout, sheet }: ConversionSpec, format: string): boolean =>
-  isRaster(format) && isRaster(target) && !layout && !sheet;
+export const isRasterRewrite = (
+  { target, layout, sheet, maxWidth }: ConversionSpec,
+  format: string,
+): boolean => isRaster(format) && isRaster(target) && !layout && !sheet && !maxWidth;
 
 /**
  * Lists the converters needed. An image is first wrapped in a PDF by the built-in code; anything beyond that
@@ -470,9 +486,9 @@ export function listRequiredEngines(
 const findFormatSpelling = (target: TargetFormat, { formats }: Capabilities): string | undefined =>
   formats.find((each) => each.toLowerCase() === target.toLowerCase());
 
-/** Returns the requested paper size, or else the size that all pages share. */
-function sheetOf(ticket: Ticket, facts: PackedFacts): PaperSize | undefined {
-  const requestedSize = ticket.media === undefined ? undefined : sizeOfMedia(ticket.media);
+/** Returns the requested paper as it lies in the printer, or else the size that all pages share. */
+function sheetOf({ ticket, facts, able }: PrintRequest): PaperSize | undefined {
+  const requestedSize = ticket.media && sizeOfMedia(findPrinterMedia(able, ticket.media) ?? ticket.media);
   if (requestedSize) return requestedSize;
   const sizes = new Set(pagesOf(facts, ticket).map(({ size }) => size));
   const [only = "other"] = sizes;

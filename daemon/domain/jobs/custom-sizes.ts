@@ -17,6 +17,8 @@ const maxShortestLengthMm = 1000;
 const rollLengthMm = 91_440;
 /** A printer that takes the width of A2 is a plotter, even if it does not speak of rolls. */
 const minPlotterWidthMm = 420;
+/** CUPS states a width of 35 metres for an office printer whose driver sets no limit. */
+const maxCustomWidthMm = 2000;
 
 /** Reads the ranges among a printer's paper names. */
 export function listSizeRanges(media: readonly string[]): readonly SizeRange[] {
@@ -24,7 +26,7 @@ export function listSizeRanges(media: readonly string[]): readonly SizeRange[] {
   return limits.flatMap((name): SizeRange[] => {
     const [, prefix, label] = /^(custom|roll)_max([^_]*)_/.exec(name) ?? [];
     const [width, length] = millimetresInName(name) ?? [];
-    if (prefix === undefined || !width) return [];
+    if (prefix === undefined || !width || (prefix === "custom" && width > maxCustomWidthMm)) return [];
     const min = millimetresInName(limits.find((each) => each.startsWith(`${prefix}_min${label}_`)) ?? "") ?? [
       1, 1,
     ];
@@ -47,8 +49,22 @@ export const nameSizeRange = ({ kind, min, max }: SizeRange, label = ""): readon
 export const nameCustomSize = (size: Millimetres): string => `custom_${formatSize(size)}_${formatSize(size)}`;
 
 /** Whether the printer makes these sizes by itself. An office printer waits until somebody feeds it such a sheet. */
-export const isCutToSize = ({ kind, max }: SizeRange): boolean =>
-  kind === "roll" || max[0] >= minPlotterWidthMm;
+export const isCutToSize = (range: SizeRange): boolean => range.kind === "roll" || isPlotterRange(range);
+
+/** Whether these are the sizes of a plotter, as opposed to an office printer or one for labels. */
+export const isPlotterRange = ({ max }: SizeRange): boolean => max[0] >= minPlotterWidthMm;
+
+/** Returns the width of the widest roll among the loaded papers, whose names are like `roll_current_610x0mm`. */
+export function findLoadedWidth(mediaReady: readonly string[]): number | undefined {
+  const rolls = mediaReady.filter((name) => name.startsWith("roll_"));
+  return Math.max(0, ...rolls.map((name) => millimetresInName(name)?.[0] ?? 0)) || undefined;
+}
+
+/** Limits ranges to the sizes that can be cut from a roll of this width. */
+export const narrowSizeRanges = (ranges: readonly SizeRange[], width: number): readonly SizeRange[] =>
+  ranges
+    .filter(({ min }) => min[0] <= Math.ceil(width + toleranceMm))
+    .map(({ kind, min, max }) => ({ kind, min, max: [Math.max(min[0], Math.min(max[0], width)), max[1]] }));
 
 /** Whether two sizes differ only by rounding, in either orientation. */
 export const isExactSize = (a: Millimetres, b: Millimetres): boolean =>

@@ -88,6 +88,8 @@ export interface RasterFacts {
   readonly irregular?: true;
   /** Number of identical copies that the pages make up, collated or not. Defaults to one. */
   readonly repeats?: number;
+  /** Width in points of the widest landscape page, if there is one. */
+  readonly landscapeWidth?: number;
 }
 
 /**
@@ -242,6 +244,15 @@ export interface Ticket extends PrintOptions {
   readonly confidential?: true;
   /** For the rest of a stopped job: where printing begins. What comes out before that point is left out. */
   readonly resumeAt?: ResumePoint;
+  /** Only in the ticket that a printer gets, instead of `media`: the papers of a document of several sizes. */
+  readonly pagePapers?: readonly PagePaper[];
+}
+
+/** The paper of some consecutive pages, which count from 1. */
+export interface PagePaper {
+  readonly from: number;
+  readonly to: number;
+  readonly media: string;
 }
 
 /** A place in a job's output: a page of the document, in one of the copies. Both count from 1. */

@@ -2,10 +2,13 @@
 // priced. Tickets name a paper without its suffix; only the printer gets its own spelling.
 import {
   findCustomSize,
+  findLoadedWidth,
   findSmallestCut,
   isCutToSize,
+  isPlotterRange,
   listSizeRanges,
   nameCustomSize,
+  narrowSizeRanges,
   type SizeRange,
 } from "./custom-sizes.ts";
 import {
@@ -23,6 +26,7 @@ import {
   type SizeClass,
   sizeOfMedia,
   toMillimetres,
+  toPoints,
   usualPapers,
 } from "./paper-size.ts";
 
@@ -30,6 +34,7 @@ import {
 export interface PrinterPaper {
   readonly media: readonly string[];
   readonly mediaDefault?: string;
+  readonly mediaReady?: readonly string[];
 }
 
 interface Sheet {
@@ -39,6 +44,8 @@ interface Sheet {
 }
 
 interface PaperStock {
+  /** The papers that were loaded when this stock was taken. */
+  readonly mediaReady: PrinterPaper["mediaReady"];
   /** The printer's own name for each bare name. */
   readonly spellings: ReadonlyMap<string, string>;
   readonly sheets: readonly Sheet[];
@@ -50,16 +57,32 @@ interface PaperStock {
 /** A list of papers is parsed once, because every price that is shown consults it. */
 const stocks = new WeakMap<readonly string[], PaperStock>();
 
-function stockOf({ media }: PrinterPaper): PaperStock {
+function stockOf({ media, mediaReady }: PrinterPaper): PaperStock {
   const known = stocks.get(media);
-  if (known) return known;
-  const spellings = new Map(keepPlainestNames(media).map((name) => [bareMediaName(name), name]));
+  if (known && known.mediaReady === mediaReady) return known;
+  const stated = listSizeRanges(media);
+  // A plotter lists all that it could take, but prints nothing wider than the rolls that are loaded.
+  const width = stated.some(isPlotterRange) ? findLoadedWidth(mediaReady ?? []) : undefined;
+  const narrow = (all: readonly SizeRange[]): readonly SizeRange[] =>
+    width ? narrowSizeRanges(all, width) : all;
+  const isAtHand = (name: string): boolean =>
+    !width ||
+    mediaReady?.includes(bareMediaName(name)) ||
+    Math.min(...(millimetresInName(name) ?? [0])) <= width + 1;
+  const spellings = new Map(
+    keepPlainestNames(media.filter(isAtHand)).map((name) => [bareMediaName(name), name]),
+  );
   const sheets = [...spellings.keys()].flatMap((name) => {
     const dimensions = sizeOfMedia(name);
     return dimensions ? [{ name, size: mediaSize(name), dimensions }] : [];
   });
-  const ranges = listSizeRanges(media);
-  const stock = { spellings, sheets, ranges, rolls: ranges.filter(isCutToSize) };
+  const stock = {
+    mediaReady,
+    spellings,
+    sheets,
+    ranges: narrow(stated),
+    rolls: narrow(stated.filter(isCutToSize)),
+  };
   stocks.set(media, stock);
   return stock;
 }
@@ -87,6 +110,20 @@ export const takesMedia = (printer: PrinterPaper, media: string): boolean =>
 
 /** Whether the printer cuts paper to the size of each page. */
 export const hasRoll = (printer: PrinterPaper): boolean => stockOf(printer).rolls.length > 0;
+
+/** Returns the width in points of the widest paper that a printer with a roll takes. */
+export function findRollWidth(printer: PrinterPaper): number | undefined {
+  const { rolls, sheets } = stockOf(printer);
+  if (rolls.length === 0) return undefined;
+  return Math.max(
+    ...rolls.map(({ max }) => toPoints(max)[0]),
+    ...sheets.map(({ dimensions }) => Math.min(...dimensions)),
+  );
+}
+
+/** Names the printer's paper that has the size of the page. */
+export const findPaperOfPage = (printer: PrinterPaper, page: PageSize): string | undefined =>
+  findOwnPaper(page, stockOf(printer));
 
 /** Lists the bare names of a printer's papers of a fixed size. */
 export const listSheetNames = (printer: PrinterPaper): readonly string[] =>

@@ -62,6 +62,8 @@ export interface OptionCapabilities {
   /** The collation modes that the printer supports. */
   readonly collations?: readonly Collation[];
   readonly loaded?: readonly LoadedTray[];
+  /** Set if a job can name a paper for each page (`overrides`, PWG 5100.6). */
+  readonly takesPagePapers?: true;
 }
 
 /**

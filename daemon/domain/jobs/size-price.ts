@@ -67,6 +67,9 @@ export interface SidePrice extends PageSize {
 const areaOfClass = (size: SizeClass): number => areaOf(paperSizes[size] ?? [0, 0]);
 const exceeds = (area: number, size: SizeClass): boolean => area > areaOfClass(size) * (1 + sizeTolerance);
 
+/** Whether a side is larger than A3. */
+export const isPoster = (side: PageSize): boolean => exceeds(areaOf(dimensionsOf(side) ?? [0, 0]), "a3");
+
 /** A document can state any size. No roll holds this many permille, and the limit keeps them a safe integer. */
 const maxPermille = 1e9;
 const toPermille = (exact: number): number => Math.min(maxPermille, Math.round(exact));
@@ -80,7 +83,7 @@ export function priceSide(side: PageSize & { readonly color: boolean }, prices: 
   const size = side.size === "other" && exceeds(area, "legal") ? "large" : side.size;
   const billed = side.millimetres ? { size, millimetres: side.millimetres } : { size };
   const own = (side.millimetres && findSheetFactor(dimensions, sizes)) ?? sizes[size];
-  if (own !== undefined || !largeFormat || !exceeds(area, "a3"))
+  if (own !== undefined || !largeFormat || !isPoster(side))
     return { ...billed, unitPrice: prices[ink], permille: own ?? borrowFactor(size, area, sizes) };
   const { by } = largeFormat;
   const [width, length] = toMillimetres(dimensions);

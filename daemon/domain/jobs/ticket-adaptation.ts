@@ -148,9 +148,9 @@ function listPaperOmissions(
 function preferLoadedPaper(
   sentMedia: string | undefined,
   pages: Tally,
-  { media, mediaReady }: Capabilities,
+  printer: Capabilities,
 ): string | undefined {
-  const ready = mediaReady?.filter((each) => takesMedia({ media }, each)) ?? [];
+  const ready = printer.mediaReady?.filter((each) => takesMedia(printer, each)) ?? [];
   const [own, another] = new Set(pages.map(({ size }) => size));
   const size = sentMedia === undefined && another === undefined ? own : mediaSize(sentMedia);
   const near = { a4: "letter", letter: "a4" }[size as "a4"];

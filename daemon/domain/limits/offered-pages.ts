@@ -12,6 +12,7 @@ import {
   type Tally,
   type Ticket,
 } from "../jobs/document.ts";
+import { isPoster } from "../jobs/size-price.ts";
 import type { Account } from "../money/account.ts";
 import { listSlicesAgainst, type Spender } from "../money/copier-slice.ts";
 import { type Money, money } from "../money/money.ts";
@@ -89,11 +90,11 @@ export const listSides = (tally: Tally): readonly Impression[] =>
  * others may be: black sides go on after the colour pages have run out.
  */
 export function chooseOfferedSides(sequence: SideSequence, room: OfferRoom): OfferedSides {
-  const { sides, count, order, sidesPerSheet } = sequence;
+  const { sides, count, order } = sequence;
   const kinds = addToTally([], sides, 0);
   const kindOf = sides.map((side) => kinds.findIndex((each) => isSameKind(each, side)));
   // For each kind of side, the position from which it is not offered.
-  const ends = kinds.map(({ color }) => (isCounted(room, color, sidesPerSheet > 0) ? count : 0));
+  const ends = kinds.map((kind) => (isCounted(room, kind.color, isWorthOnePage(kind, sequence)) ? count : 0));
   const measureUpTo = (position: number): OfferedSides =>
     measureSides(
       sequence,
@@ -122,12 +123,18 @@ export function chooseOfferedSides(sequence: SideSequence, room: OfferRoom): Off
   }
 }
 
-const isCounted = (
-  { pages, sheets, color, amount }: OfferRoom,
-  isColor: boolean,
-  isPaper: boolean,
-): boolean =>
-  amount !== undefined || (isPaper && (pages ?? sheets ?? (isColor ? color : undefined)) !== undefined);
+/** Whether a side can be given as one page. A scan cannot, nor can a poster that costs more than a side of A3. */
+function isWorthOnePage(side: Impression, { sidesPerSheet, priceOf }: SideSequence): boolean {
+  const priceOfOne = (kind: Impression): Money =>
+    priceOf({ sides: [{ ...kind, count: 1 }], sheets: 0, finished: 0 });
+  return (
+    sidesPerSheet > 0 &&
+    (!isPoster(side) || priceOfOne(side) <= priceOfOne({ color: side.color, size: "a3" }))
+  );
+}
+
+const isCounted = ({ pages, sheets, color, amount }: OfferRoom, isColor: boolean, isPage: boolean): boolean =>
+  amount !== undefined || (isPage && (pages ?? sheets ?? (isColor ? color : undefined)) !== undefined);
 
 /**
  * Measures the sides that come out before the end of their kind. A sheet is offered with either of its

@@ -1,5 +1,6 @@
 // Orders of the print room: placed and accepted by people, quoted and printed by operators.
 import { z } from "zod";
+import { colorEstimated } from "../../http/schemas/color-estimated.ts";
 import type { OrderId } from "../../domain/ids.ts";
 import { orderStates } from "../../domain/jobs/print-room-order.ts";
 import { offeredUse, offerView } from "../../http/schemas/offered-pages.ts";
@@ -63,7 +64,7 @@ const orderView = myOrderView
     /** The list price at the cheapest printer; absent if the document cannot be priced. */
     estimate: moneyOut.exactOptional(),
     /** True if the box cannot draw the pages, so that their colour is estimated. */
-    colorEstimated: z.literal(true).exactOptional(),
+    colorEstimated,
     /** Printed sides over all copies. */
     impressions: z.int().exactOptional(),
     /** Printers that can print the order now. */

@@ -58,6 +58,7 @@ function toPrintToApprove(core: Core, open: OpenRequest, maySeeTitle: boolean): 
     ...defined({ department: owner.department, title: isHidden ? undefined : job.title }),
     impressions: terms.impressions,
     impressionsColor: terms.impressionsColor,
+    ...defined({ colorEstimated: job.document?.facts?.estimated }),
     copies: terms.ticket.copies,
     price: terms.price,
     purse: terms.purse,

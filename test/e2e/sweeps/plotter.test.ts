@@ -17,6 +17,7 @@ const attributes = `ATTR text printer-make-and-model "Example Plotter"
 ATTR mimeMediaType document-format-supported application/pdf
 ATTR keyword media-supported iso_a4_210x297mm,roll_min_210x279mm,roll_max_914x18000mm
 ATTR keyword media-default iso_a4_210x297mm
+ATTR keyword overrides-supported pages,media-col
 ATTR keyword media-col-supported media-size
 ATTR collection media-size-supported { MEMBER integer x-dimension 21000 MEMBER integer y-dimension 29700 },{ MEMBER rangeOfInteger x-dimension 21000-91400 MEMBER rangeOfInteger y-dimension 27900-1800000 }
 `;
@@ -30,13 +31,23 @@ const banner = pdfBytes({
   ]),
 });
 
+/** A page of A4, then the banner. */
+const mixed = pdfBytes({
+  objects: new Map([
+    [1, "<< /Type /Catalog /Pages 2 0 R >>"],
+    [2, "<< /Type /Pages /Kids [3 0 R 4 0 R] /Count 2 >>"],
+    [3, "<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] >>"],
+    [4, "<< /Type /Page /Parent 2 0 R /MediaBox [0 0 2409.45 5669.29] >>"],
+  ]),
+});
+
 test("a banner keeps its size and costs its area, whether or not the client names its paper", {
   skip: needs("chromium-headless-shell") || noIppeveprinter(),
   timeout,
 }, async (t) => {
   const [box, printer] = await Promise.all([
     startHostedBox(),
-    startIppeveprinter({ attributes, command: 'printf %s "$IPP_MEDIA_COL" > "$1.paper"' }),
+    startIppeveprinter({ attributes, command: 'printf %s "$IPP_MEDIA_COL$IPP_OVERRIDES" > "$1.paper"' }),
   ]);
   t.after(async () => {
     await box.stop();
@@ -74,4 +85,22 @@ test("a banner keeps its size and costs its area, whether or not the client name
     Array(2).fill("{media-size={x-dimension=85000 y-dimension=200000}}"),
   );
   assert.equal(before.balance - (await fetchUser(box)).balance, 2 * 3400);
+
+  await printJob(box.ready.ipp, mixed, "amelie", "Mixed");
+  await waitForPricedJobs(box, 1);
+  const { jobs } = await box.client.call("GET /api/v1/jobs", {});
+  const job = jobs.find(({ title }) => title === "Mixed")?.id ?? "";
+  await box.client.call("POST /api/v1/jobs/{job}/release", {
+    params: { job },
+    body: { printer: "hall" },
+    once: "mixed-sizes",
+  });
+  await waitForEndedJobs(box, 3);
+  const last = (await readdir(printer.spool)).find(
+    (name) => name.endsWith(".paper") && !files.includes(name),
+  );
+  assert.match(
+    await readFile(join(printer.spool, last ?? ""), "utf8"),
+    /pages=1-1 .*=29700.*pages=2-2 .*=200000/,
+  );
 });

@@ -95,7 +95,7 @@ function ReroutingForm({ printer, proposed, targets }: FormProps) {
           <CheckboxField
             key={job.id}
             label={nameJob(words, job)}
-            description={`${when(job.createdAt)} · ${money(job.price ?? 0)}`}
+            description={`${when(job.createdAt)} · ${formatPrice(words, job)}`}
             value={!unticked.includes(job.id)}
             change={(checked) =>
               setUnticked(checked ? unticked.filter((id) => id !== job.id) : [...unticked, job.id])
@@ -126,6 +126,9 @@ function ReroutingForm({ printer, proposed, targets }: FormProps) {
 const nameJob = ({ say }: Words, { title, userName }: ReroutedJobView): string =>
   `${title || say("portal.untitled")} · ${userName}`;
 
+const formatPrice = ({ say, money }: Words, { price = 0, colorEstimated }: ReroutedJobView): string =>
+  colorEstimated ? `${money(price)} · ${say("job.color-estimated.short")}` : money(price);
+
 function ReroutingResult({ jobs, to }: { readonly jobs: readonly ReroutedJobView[]; readonly to: string }) {
   const { say, printerName } = useWords();
   const sent = jobs.filter(({ kept }) => !kept);
@@ -152,7 +155,7 @@ function JobLines({ title, jobs }: { readonly title: string; readonly jobs: read
         <div key={job.id}>
           <Text>{nameJob(words, job)}</Text>
           <Text fz={13} c="dimmed">
-            {job.kept?.sentence ?? words.money(job.price ?? 0)}
+            {job.kept?.sentence ?? formatPrice(words, job)}
           </Text>
         </div>
       ))}

@@ -19,7 +19,8 @@ async function reroute(context: Context, printer: string, to: string): Promise<O
   const more = plan.total - plan.jobs.length;
   const lines = plan.jobs.map(({ id, number }) => {
     const job = value.jobs.find((each) => each.id === id);
-    const outcome = job && (job.kept?.sentence ?? money(job.price ?? 0));
+    const notice = job?.colorEstimated ? ` · ${say("job.color-estimated.short")}` : "";
+    const outcome = job && (job.kept?.sentence ?? money(job.price ?? 0) + notice);
     return `${number}  ${outcome ?? say("reroute.kept.gone")}`;
   });
   return {

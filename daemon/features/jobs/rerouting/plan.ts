@@ -113,7 +113,14 @@ async function pickBestTarget(
 
 export function describeJob(context: JobsContext, job: Job): ReroutedJobView {
   const { id, number, title, userName, named } = buildCommonJobFields(context, job);
-  return { id, number, title, userName: userName ?? named, createdAt: job.createdAt };
+  return {
+    id,
+    number,
+    title,
+    userName: userName ?? named,
+    createdAt: job.createdAt,
+    ...defined({ colorEstimated: job.document?.facts?.estimated }),
+  };
 }
 
 export function toReroutedJobView(

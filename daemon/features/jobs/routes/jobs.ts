@@ -1,5 +1,6 @@
 // API routes with which operators list and manage live and ended jobs.
 import { z } from "zod";
+import { colorEstimated } from "../../../http/schemas/color-estimated.ts";
 import { copierServices } from "../../../domain/printers/copier.ts";
 import { jobEnds } from "../../../domain/money/ledger.ts";
 import { maxEffectLength } from "../../../domain/limits/rule-effect.ts";
@@ -72,15 +73,7 @@ export const jobView = z
     copies: z.int().exactOptional(),
     impressions: z.int().exactOptional(),
     impressionsColor: z.int().exactOptional(),
-    colorEstimated: z
-      .literal(true)
-      .exactOptional()
-      .meta(
-        note(
-          "The box cannot draw the pages, as with PCL, so their colour is estimated for the price",
-          "le boîtier ne peut pas dessiner les pages, comme en PCL ; leur couleur est estimée pour le prix",
-        ),
-      ),
+    colorEstimated,
     /** Number of impressions that should have been printed; present only if fewer were. */
     expected: z.int().exactOptional(),
     sheets: z.int().exactOptional(),

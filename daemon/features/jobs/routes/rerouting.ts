@@ -1,5 +1,6 @@
 // API routes that send the jobs of a stopped printer to a working one.
 import { z } from "zod";
+import { colorEstimated } from "../../../http/schemas/color-estimated.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { jobId, moneyOut, printerName, time } from "../../../http/schemas/shapes.ts";
 
@@ -16,6 +17,7 @@ const reroutedJob = z.object({
   createdAt: time,
   /** The most that the job costs at the other printer. */
   price: moneyOut.exactOptional(),
+  colorEstimated,
   /** Why the job is not sent. */
   kept: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
 });

@@ -20,6 +20,7 @@ export const printApprovalCommands = noun("print-approval", [
           "print-approval.head.approver",
           ({ approver }) => approver.name ?? say(`rule.approver.${approver.kind}`),
         ],
+        ["", ({ colorEstimated }) => (colorEstimated ? say("job.color-estimated.short") : "")],
       ]),
   }),
   command("approve <request>", {

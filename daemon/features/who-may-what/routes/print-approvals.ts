@@ -1,5 +1,6 @@
 // The routes by which a person asks for the approval of a print, and an approver answers.
 import { z } from "zod";
+import { colorEstimated } from "../../../http/schemas/color-estimated.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { done, jobId, moneyOut, printerName, purse, text, time } from "../../../http/schemas/shapes.ts";
 
@@ -19,6 +20,7 @@ const printToApprove = z
     /** Printed sides of all copies. */
     impressions: z.int(),
     impressionsColor: z.int(),
+    colorEstimated,
     copies: z.int(),
     /** The price before any pages are offered. */
     price: moneyOut,

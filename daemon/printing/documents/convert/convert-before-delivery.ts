@@ -96,8 +96,10 @@ export function withConversion(
     // Deliver without conversion if none is needed, or if the printer seems to lack something that the job
     // needs. The printer driver then checks the printer's current capabilities once more
     // (`daemon/printing/printers/drivers/ipp.ts`).
-    if ("lacks" in plan || !plan.making) return deliver(order, ...rest);
+    if ("lacks" in plan) return deliver(order, ...rest);
     const { making: conversionOrder, printerTicket, format } = plan;
+    if (!conversionOrder)
+      return deliver(printerTicket.pagePapers ? { ...order, ticket: printerTicket } : order, ...rest);
     if (isRasterRewrite(conversionOrder, order.format))
       return convertAndDeliver(conversionOrder, order, { ...order, ticket: printerTicket, format }, ...rest);
     const engines = listRequiredEngines(conversionOrder, order.format);

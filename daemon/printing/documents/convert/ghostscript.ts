@@ -220,6 +220,18 @@ const shrinkProcedure = "pop matrix currentmatrix [ 0.98 0 0 0.98 58 0 ] matrix 
 const rangeArguments = ({ pageRanges }: ConversionSpec): string[] =>
   pageRanges ? [`-sPageList=${pageRanges.map(([from, to]) => `${from}-${to}`).join(",")}`] : [];
 
+/** The longest side of a page in Ghostscript, in points. */
+const maxPageLength = 524_287;
+
+/** Replaces the device's papers by one range of sizes. Ghostscript turns a page that fits it only sideways. */
+const maxWidthArguments = (conversion: ConversionSpec): string[] =>
+  conversion.maxWidth && !needsLandscape(conversion)
+    ? [
+        "<< /InputAttributes << currentpagedevice /InputAttributes get { pop null } forall >>",
+        `dup 0 << /PageSize [ 1 1 ${conversion.maxWidth} ${maxPageLength} ] >> put >> setpagedevice`,
+      ]
+    : [];
+
 function finalArguments(conversion: ConversionSpec, document: string): readonly string[] {
   const { target, sheet, sides, copies } = conversion;
   const [device, ...options] = devices[target](conversion);
@@ -239,6 +251,7 @@ function finalArguments(conversion: ConversionSpec, document: string): readonly 
     ...rangeArguments(conversion),
     "-c",
     `<< ${countSidesProcedure} ${buildBeginPage(conversion)} >> setpagedevice`,
+    ...maxWidthArguments(conversion),
     "-f",
     ...Array.from({ length: copies }, () => document),
   ];

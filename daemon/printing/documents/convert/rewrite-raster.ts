@@ -30,13 +30,19 @@ export interface RewriteParts {
  */
 const pieceBytes = 512;
 const maxBusyMs = 10;
-/** The largest width or height of a page, in dots. A0 at 1200 dpi is 39 732 by 56 173 dots. */
-const maxDots = 65_536;
+/** The largest width of a page, in dots. A0 at 1200 dpi is 39 732 by 56 173 dots. */
+const maxWidthDots = 65_536;
+/** A banner may be 44 metres long at 600 dpi, and have 15 m². */
+const maxHeightDots = 2 ** 20;
+const maxPageDots = 2 ** 33;
 /**
  * Memory limit for a page that must be flipped vertically because it is on the back of a sheet. Such a page
  * is buffered whole, in encoded form. An A4 photograph at 600 dpi takes 105 MB.
  */
 const maxTurnedBytes = 128 * 1024 * 1024;
+
+const isTooLarge = (width: number, height: number): boolean =>
+  width > maxWidthDots || height > maxHeightDots || width * height > maxPageDots;
 
 const engineFault = (message: string): Fault => new Fault("engine-failed", message, { retry: "never" });
 
@@ -95,7 +101,7 @@ class PageWriter {
     if (pageRanges && !pageRanges.some(([from, to]) => number >= from && number <= to)) return undefined;
     const width = Math.max(1, Math.round((page.width * dpi) / page.dpiX));
     const height = Math.max(1, Math.round((page.height * dpi) / page.dpiY));
-    if (Math.max(width, height, page.width, page.height) > maxDots)
+    if (isTooLarge(width, height) || isTooLarge(page.width, page.height))
       throw engineFault(`page ${number} of the raster is too large`);
     const type = this.#order.rasterType ?? (gray ? "sgray_8" : "srgb_8");
     const transform = this.pages++ % 2 === 1 ? backTransform(back, sides) : uprightTransform;

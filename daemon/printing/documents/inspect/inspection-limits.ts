@@ -49,6 +49,9 @@ export interface InspectSettings {
   readonly maxPauseMs: number;
 }
 
+/** A document with a banner is rendered more coarsely so that it fits in memory. This allows about 13 m² a page. */
+export const minBannerDpi = 20;
+
 export const inspectDefaults: InspectSettings = {
   engine: "auto",
   dpi: 50,

@@ -5,7 +5,7 @@ import type { DocumentFacts, Page } from "../../../domain/jobs/document.ts";
 import { OddSizes } from "../../../domain/jobs/odd-sizes.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
-import type { InspectSettings } from "./inspection-limits.ts";
+import { type InspectSettings, minBannerDpi } from "./inspection-limits.ts";
 import type { Drawing, PdfEngineName } from "./pdf-engine.ts";
 import { PdfFile } from "./pdf-file.ts";
 import { type PdfPageTree, walkPages } from "./pdf-pages.ts";
@@ -56,9 +56,6 @@ export async function inspectPdf(document: HeldDocument, tools: PdfTools): Promi
     if (parsed?.printUpdate) document.append(parsed.printUpdate);
   }
 }
-
-/** A document with a banner is rendered more coarsely so that it fits in memory. This allows about 13 m² a page. */
-const minBannerDpi = 20;
 
 const highestDpiOf = (
   { width, height }: PdfPageTree["pages"][number],

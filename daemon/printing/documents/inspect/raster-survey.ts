@@ -1,8 +1,10 @@
 // Summarises the resolutions, pixel types and duplex modes of a raster document's pages. These decide whether
 // a printer can take the document unchanged.
 import type { RasterFacts, Sides } from "../../../domain/jobs/document.ts";
+import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
 
 interface SurveyedPage {
+  readonly size: PaperSize;
   readonly dpiX: number;
   readonly dpiY: number;
   readonly type: string;
@@ -19,6 +21,7 @@ export class RasterSurvey {
   #sides: Sides | undefined;
   #hasMixedSides = false;
   #copies = 1;
+  #landscapeWidth = 0;
   #hasTurnedBacks = false;
 
   /** Adds a page; `checksum` is the CRC of its encoded lines. */
@@ -30,6 +33,8 @@ export class RasterSurvey {
     this.#hasMixedSides ||= page.sides !== this.#sides;
     this.#copies = Math.max(this.#copies, page.copies);
     this.#hasTurnedBacks ||= page.transform !== undefined;
+    const [width, height] = page.size;
+    if (width > height) this.#landscapeWidth = Math.max(this.#landscapeWidth, Math.round(width));
   }
 
   facts(): RasterFacts {
@@ -46,6 +51,7 @@ export class RasterSurvey {
       copies: this.#copies,
       ...(this.#hasTurnedBacks || this.#hasMixedSides ? { irregular: true } : {}),
       ...(repeats > 1 ? { repeats } : {}),
+      ...(this.#landscapeWidth > 0 ? { landscapeWidth: this.#landscapeWidth } : {}),
     };
   }
 }

@@ -7,7 +7,7 @@ import { OddSizes } from "../../../domain/jobs/odd-sizes.ts";
 import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
 import type { Transform } from "../../../domain/printers/raster.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import type { ColorRule } from "./inspection-limits.ts";
+import { type ColorRule, minBannerDpi } from "./inspection-limits.ts";
 import { RasterSurvey } from "./raster-survey.ts";
 
 export type RasterColor = "gray" | "rgb" | "cmy" | "cmyk";
@@ -172,8 +172,9 @@ function join(a: Uint8Array, b: Uint8Array): Uint8Array {
 
 function checkPage(page: RasterPage, limits: RasterLimits): Refusal | undefined {
   if (page.width < 1 || page.height < 1 || page.dpiX < 1 || page.dpiY < 1) return refuse("document-damaged");
-  const pixels =
-    (page.width / Math.max(1, page.dpiX / limits.dpi)) * (page.height / Math.max(1, page.dpiY / limits.dpi));
+  // A raster is streamed, so its page may be as large as a banner in a PDF.
+  const dpi = Math.min(minBannerDpi, limits.dpi);
+  const pixels = (page.width / Math.max(1, page.dpiX / dpi)) * (page.height / Math.max(1, page.dpiY / dpi));
   if (pixels > limits.maxPagePixels || page.unitsPerLine * page.unitBytes > maxLineBytes)
     return refuse("document-too-large", { pixels: Math.round(pixels) });
   return undefined;

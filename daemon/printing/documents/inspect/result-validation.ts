@@ -149,7 +149,7 @@ const isRasterType = (value: unknown): value is string =>
 
 function parseRaster(value: unknown): RasterFacts | undefined {
   if (!isObject(value)) return undefined;
-  const { dpi, types, copies, irregular, repeats } = value;
+  const { dpi, types, copies, irregular, repeats, landscapeWidth } = value;
   if (!Array.isArray(types) || types.length > maxRasterTypes || !types.every(isRasterType)) return undefined;
   if (!isCount(copies) || !sides.has(value.sides)) return undefined;
   return {
@@ -159,6 +159,7 @@ function parseRaster(value: unknown): RasterFacts | undefined {
     copies,
     ...(irregular === true ? { irregular } : {}),
     ...(isCount(repeats) ? { repeats } : {}),
+    ...(isCount(landscapeWidth) ? { landscapeWidth } : {}),
   };
 }
 

@@ -2,16 +2,18 @@
 // the printer does not announce are silently left out. A job that needs a feature the printer lacks must
 // therefore be refused earlier (`daemon/domain/printers/printing.ts`).
 import { defined } from "../../../domain/defined.ts";
+import { nameCustomSize } from "../../../domain/jobs/custom-sizes.ts";
 import type { Ticket } from "../../../domain/jobs/document.ts";
 import { finishesOf, resolveFinish } from "../../../domain/jobs/finishings.ts";
 import { findPrinterMedia } from "../../../domain/jobs/paper-choice.ts";
+import { millimetresInName } from "../../../domain/jobs/paper-size.ts";
 import { finishesAt } from "../../../domain/jobs/print-options.ts";
 import {
   type Capabilities,
   type Feature,
   listUnsupportedFeatures,
 } from "../../../domain/printers/printer-capabilities.ts";
-import { attribute, enumeration, integer, keyword } from "../../../ipp-protocol/build.ts";
+import { attribute, collection, enumeration, integer, keyword, range } from "../../../ipp-protocol/build.ts";
 import { collationKeywords, finishingNumbers, orientationNumber } from "../../../ipp-protocol/finishings.ts";
 import { jobMediaCol, keywordOrName } from "../../../ipp-protocol/media.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
@@ -60,6 +62,7 @@ export function ticketAttributes(ticket: Ticket, capabilities: Capabilities): re
       firstRange &&
       attribute("page-ranges", tags.rangeOfInteger, firstRange, ...otherRanges),
     mediaAttribute(ticket, capabilities),
+    overridesAttribute(ticket, capabilities),
     quality !== undefined &&
       capabilities.qualities?.includes(quality) &&
       enumeration("print-quality", quality),
@@ -90,6 +93,19 @@ function mediaAttribute(ticket: Ticket, capabilities: Capabilities): Attribute |
     jobMediaCol(defined({ media, tray, paperType })) ??
     (media === undefined ? undefined : keyword("media", media))
   );
+}
+
+/** Names the paper of each run of pages (PWG 5100.6), always by its dimensions. */
+function overridesAttribute(
+  { pagePapers = [], tray, paperType }: Ticket,
+  capabilities: Capabilities,
+): Attribute | undefined {
+  const [first, ...others] = pagePapers.flatMap(({ from, to, media }) => {
+    const size = millimetresInName(media);
+    const paper = size && jobMediaCol({ media: nameCustomSize(size), ...defined({ tray, paperType }) });
+    return paper ? [[range("pages", from, to), paper]] : [];
+  });
+  return first && capabilities.takesPagePapers && collection("overrides", first, ...others);
 }
 
 function finishingsAttribute(ticket: Ticket, capabilities: Capabilities): Attribute | undefined {

@@ -37,6 +37,7 @@ export const optionAttributes: readonly string[] = [
   "finishings-supported",
   "orientation-requested-supported",
   "print-scaling-supported",
+  "overrides-supported",
   "multiple-document-handling-supported",
 ];
 
@@ -61,7 +62,11 @@ export function readOptions(printer: Group | undefined): OptionCapabilities {
     loaded: readLoadedTrays(printer),
   };
   const nonEmpty = Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0));
-  return { ...nonEmpty, ...readFinishes(numbersOf(printer, "finishings-supported")) };
+  return {
+    ...nonEmpty,
+    ...readFinishes(numbersOf(printer, "finishings-supported")),
+    ...(textsOf(printer, "overrides-supported").includes("media-col") ? { takesPagePapers: true } : {}),
+  };
 }
 
 /**

@@ -1,12 +1,18 @@
 // Tests the paper and the price of posters, banners and other odd sizes.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
 import { fc } from "../../../runner/properties.ts";
-import { planPrint } from "../../../../daemon/domain/jobs/conversion-plan.ts";
+import { planPrint, type PrintPlan } from "../../../../daemon/domain/jobs/conversion-plan.ts";
 import { nameCustomSize } from "../../../../daemon/domain/jobs/custom-sizes.ts";
 import { OddSizes } from "../../../../daemon/domain/jobs/odd-sizes.ts";
 import { type Millimetres, toPoints } from "../../../../daemon/domain/jobs/paper-size.ts";
-import { type PackedFacts, packFacts, plainTicket } from "../../../../daemon/domain/jobs/document.ts";
+import {
+  type PackedFacts,
+  packFacts,
+  plainTicket,
+  type Ticket,
+} from "../../../../daemon/domain/jobs/document.ts";
 import { pricedSizes } from "../../../../daemon/domain/jobs/size-price.ts";
 import { chooseOfferedSides, toPrintSequence } from "../../../../daemon/domain/limits/offered-pages.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
@@ -84,9 +90,28 @@ test("each of several odd sizes costs its own area, in a range of pages, a stopp
   assert.equal(quoteFirstImpressions(facts, plainTicket, byArea, 3).total, 221_000);
   assert.equal(quoteCheapestImpressions(facts, plainTicket, byArea, 2).total, 51_000);
   assert.equal(
-    chooseOfferedSides(toPrintSequence(facts, plainTicket, byArea), { pages: 3 }).use.amount,
+    chooseOfferedSides(toPrintSequence(facts, plainTicket, byArea), { pages: 3, amount: 999_000 }).use.amount,
     221_000,
   );
+});
+
+test("offered pages cover no poster that costs more than A3", () => {
+  const facts = documentOf(banner, [841, 1189], [297, 420], [210, 297]);
+  const offeredAt = (prices: UserPrices): readonly number[] => {
+    const { use } = chooseOfferedSides(toPrintSequence(facts, plainTicket, prices), { pages: 50 });
+    return [use.pages, use.amount];
+  };
+  assert.deepEqual(offeredAt(byArea), [2, 3000]);
+  assert.deepEqual(offeredAt(base), [3, 5000], "without a price of its own, A0 costs as A3");
+});
+
+test("a banner behind a card and its blank back is not charged as a second card", () => {
+  const card = [100, 120] as const;
+  const twoSided = { ...plainTicket, sides: "two-sided-long-edge" } as const;
+  const costWith = (blankBackEvery: number, ...pages: readonly Millimetres[]): number =>
+    quoteDocument({ ...documentOf(...pages), driver: { blankBackEvery } }, twoSided, byArea).total;
+  assert.equal(costWith(2, card, card, banner, card), 173_000);
+  assert.equal(costWith(4, card, card, banner, card, card, card, banner, card), 2 * 172_000);
 });
 
 test("a hundred different sizes are grouped, at little more than their area", () => {
@@ -111,13 +136,26 @@ test("a change made in the meantime reaches the scheduled prices that were not t
   assert.equal(rebaseScheduledPrices(byArea, base, { ...byArea, from: 1 }).largeFormat, undefined);
 });
 
-/** Returns the attributes that a printer with these papers gets for one page. */
-function send(papers: Attribute, size: Millimetres, ticket = plainTicket): readonly Attribute[] {
-  const groups = [group(tags.printer, [papers, keyword("document-format-supported", "application/pdf")])];
-  const printer = readAnnouncedCapabilities({ version: [2, 0], code: 0, requestId: 1, groups }, 1);
-  const plan = planPrint(ticket, documentOf(size), "application/pdf", printer, ["ghostscript"]);
+function printerWith(...papers: readonly Attribute[]): Capabilities {
+  const groups = [group(tags.printer, [...papers, keyword("document-format-supported", "application/pdf")])];
+  return readAnnouncedCapabilities({ version: [2, 0], code: 0, requestId: 1, groups }, 1);
+}
+
+function planAt(printer: Capabilities, facts: PackedFacts, ticket = plainTicket): PrintPlan {
+  const format = facts.raster ? "image/pwg-raster" : "application/pdf";
+  const plan = planPrint(ticket, facts, format, printer, ["ghostscript", "rasters"]);
   assert.ok(!("lacks" in plan), JSON.stringify(plan));
-  return ticketAttributes(plan.printerTicket, printer);
+  return plan;
+}
+
+/** Returns the attributes that a printer with these papers gets for one page. */
+function send(
+  papers: Attribute | Attribute[],
+  size: Millimetres,
+  ticket = plainTicket,
+): readonly Attribute[] {
+  const printer = printerWith(...[papers].flat());
+  return ticketAttributes(planAt(printer, documentOf(size), ticket).printerTicket, printer);
 }
 const cutTo = (width: number, length: number): readonly Attribute[] => [
   collection("media-col", [
@@ -152,4 +190,75 @@ test("a press that names hundreds of papers with their types gets its own name f
   const typed = Array.from({ length: 600 }, (_, n) => `${a4}-type-${n}`);
   const press = keyword("media-supported", `${media}-envelope`, ...typed, `${media}-auto`);
   assert.deepEqual(send(press, [297, 420], { ...plainTicket, media }), [keyword("media", `${media}-auto`)]);
+});
+
+test("an office printer for which CUPS states a width of 35 metres is no plotter", () => {
+  const office = keyword("media-supported", a4, "custom_min_0.5x0.5in", "custom_max_35277.78x35277.78mm");
+  for (const size of [banner, [297, 420], [190, 339]] as const)
+    assert.deepEqual(send(office, size), [keyword("media", a4)]);
+});
+
+const plotter = keyword(
+  "media-supported",
+  a4,
+  "na_arch-d_24x36in",
+  "iso_a0_841x1189mm",
+  "roll_min_210x279mm",
+  "roll_max_914x18000mm",
+);
+
+test("a plotter gets nothing wider than the widest roll that is loaded", () => {
+  const loaded = [plotter, keyword("media-ready", "roll_current_420x0mm", "roll_current_609x0mm")];
+  assert.deepEqual(send(loaded, banner), cutTo(609, 1433));
+  assert.deepEqual(send(loaded, [841, 1189]), cutTo(609, 861));
+  assert.deepEqual(send(loaded, [610, 914]), [keyword("media", "na_arch-d_24x36in")]);
+  const named = { ...plainTicket, media: nameCustomSize(banner) };
+  assert.deepEqual(planPrint(named, documentOf(banner), "application/pdf", printerWith(...loaded)), {
+    lacks: ["media"],
+  });
+});
+
+test("a plotter that can be told so gets the paper of each page", () => {
+  const printer = printerWith(plotter, keyword("overrides-supported", "pages", "media-col"));
+  const facts = documentOf([210, 297], banner, banner);
+  const sentFor = (ticket: Ticket): readonly Attribute[] =>
+    ticketAttributes(planAt(printer, facts, ticket).printerTicket, printer);
+  const papersUpTo = (last: number): readonly Attribute[] => [
+    collection(
+      "overrides",
+      [range("pages", 1, 1), ...cutTo(210, 297)],
+      [range("pages", 2, last), ...cutTo(850, 2000)],
+    ),
+  ];
+  assert.deepEqual(sentFor(plainTicket), papersUpTo(3));
+  assert.deepEqual(
+    sentFor({
+      ...plainTicket,
+      pageRanges: [
+        [1, 1],
+        [3, 3],
+      ],
+    }),
+    papersUpTo(2),
+  );
+});
+
+test("a page that is too wide for the roll is drawn sideways, also from a client's raster", () => {
+  const printer = { ...printerWith(plotter), formats: ["image/pwg-raster"] };
+  const wide = [1000, 500] as const;
+  const raster = {
+    dpi: 300,
+    types: ["sgray_8"],
+    sides: "one-sided",
+    copies: 1,
+    landscapeWidth: 2835,
+  } as const;
+  for (const source of [{}, { raster }]) {
+    assert.equal(planAt(printer, { ...documentOf(banner, wide), ...source }).making?.maxWidth, 2600);
+    const named = { ...plainTicket, media: nameCustomSize(wide) };
+    assert.deepEqual(
+      planAt(printer, { ...documentOf(wide), ...source }, named).making?.sheet,
+      toPoints([500, 1000]),
+    );
+  }
 });

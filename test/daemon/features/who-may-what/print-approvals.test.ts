@@ -98,3 +98,16 @@ test("a person's data export has their payer, budgets and approval requests, but
     approvals: [{ at: it.box.world.now, state: "approved", role: "approver", impressions: 2, price: 1_000 }],
   });
 });
+
+test("an approver is told when the colour behind a price is only estimated", async () => {
+  await using it = await startFurnishedApi();
+  const { ann } = await askTwice(it);
+  const { document, sender } = it.box.hold("Plan", findUser(it, "ann").id);
+  assert.ok(document?.facts);
+  const { id } = it.box.hold("Map", sender.user, {
+    document: { ...document, facts: { ...document.facts, estimated: true } },
+  });
+  await must(ann, `POST /me/jobs/${id}/approval`, { printer: "hall" });
+  const { stdout } = await runQuoinInProcess(["print-approval", "list", "--data", it.data]);
+  assert.deepEqual(stdout.match(/[\da-f-]{36}(?=.*colour estimated)/g), [id]);
+});

@@ -4,6 +4,8 @@ import { Readable } from "node:stream";
 import { test } from "node:test";
 import { grayscale, PDFDocument } from "@cantoo/pdf-lib";
 import type { ConversionSpec } from "../../../../../daemon/domain/jobs/conversion-plan.ts";
+import { inspectDefaults } from "../../../../../daemon/printing/documents/inspect/inspection-limits.ts";
+import { createPwgDecoder } from "../../../../../daemon/printing/documents/inspect/pwg.ts";
 import { needs } from "../../../../setup/tools.ts";
 import {
   createTestConversion,
@@ -57,3 +59,35 @@ for (const [what, [short, long], zoom, expected] of cases)
         );
       }
   });
+
+const { sheet: _, ...atOwnSizes } = { ...plainConversion, impressions: 3 };
+
+test("pages of several sizes are turned whole where the roll is too narrow", {
+  skip: needs("gs"),
+}, async (t) => {
+  const conversion = await createTestConversion(t);
+  const pdf = await makeBlackPages(1440, 2880);
+  for (const target of ["image/pwg-raster", "image/urf"] as const) {
+    const spec = { ...atOwnSizes, target, dpi: 10, maxWidth: 2600 };
+    const raster = await readConverted(
+      await conversion.make(spec, { document: () => Readable.from([pdf]) }, t.signal),
+    );
+    for (const page of [0, 1, 2]) assert.deepEqual(measureInk(raster, page), [0, 0, 199, 399]);
+  }
+});
+
+test("a banner of 4 m² becomes a raster, which is accepted from a client too", {
+  skip: needs("gs"),
+}, async (t) => {
+  const conversion = await createTestConversion(t);
+  const pdf = await makeBlackPages(2520, 12_960);
+  const spec = { ...atOwnSizes, gray: true, dpi: 50, pageRanges: [[3, 3]], impressions: 1 } as const;
+  const decoder = createPwgDecoder(inspectDefaults);
+  decoder.push(
+    await readConverted(await conversion.make(spec, { document: () => Readable.from([pdf]) }, t.signal)),
+  );
+  assert.partialDeepStrictEqual(decoder.finish(), {
+    odd: [2520, 12_960],
+    raster: { landscapeWidth: 12_960 },
+  });
+});
