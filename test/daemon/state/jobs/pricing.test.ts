@@ -58,7 +58,7 @@ for (const [feature, wanted] of [
       colorModes: ["monochrome"],
       numberUp: [1, 16],
       pageRanges: true,
-      media: ["iso_a3_297x420mm"],
+      media: ["iso_a4_210x297mm", "iso_a3_297x420mm"],
     };
     world.must({ name: "report-printer", by: byBox, printer: hall, capabilities: little });
     world.must({ name: "report-printer", by: byBox, printer: lobby, capabilities: able });

@@ -135,7 +135,7 @@ test("a refusal for a shared quota says whom to contact", () => {
   assert.ok(isRefusal(refused));
   assert.equal(
     refusalSentence("en", refused, "EUR").replaceAll(/[\u2068\u2069]/g, ""),
-    "“Radium” has 5 pages left. Ask Marie Curie.",
+    "“Radium” has 5 pages left. Ask Marie Curie. The quota renews on 1 February 2026.",
   );
 });
 
