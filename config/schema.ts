@@ -8,6 +8,7 @@ import { maxTerminalsOfBox, terminal } from "./devices.ts";
 import {
   booleanSetting,
   choiceSetting,
+  durationSetting,
   integerSetting,
   listenSetting,
   nameSetting,
@@ -111,7 +112,14 @@ const registration = section({
 const visits = section({
   open: booleanSetting(
     false,
-    "Whether people without an account may print: they scan a code, send a document, pay, and print it with six digits.",
+    "Whether people without an account may print: they scan a code, send a document, pay, and print it with a code.",
+  ),
+  keepHours: durationSetting(
+    "h",
+    1,
+    168,
+    1,
+    "How long a new visit keeps its documents, its code and its credit. Longer visits get longer codes. A new library starts with 24 h.",
   ),
   queue: z
     .string()

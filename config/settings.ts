@@ -94,6 +94,7 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
   "scans.keepDays",
   "scans.strictOwners",
   "visits.open",
+  "visits.keepHours",
   "visits.queue",
   "visits.group",
   "visits.offered",

@@ -24,6 +24,7 @@ const settingsOfLevel4: readonly string[] = [
   "people.secondFactorForHeads",
   "people.strictSenders",
   "scans.strictOwners",
+  "visits.keepHours",
 ];
 
 /** Changes settings. If that fails, returns a refusal with a localised message for each invalid field. */

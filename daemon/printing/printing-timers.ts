@@ -74,6 +74,8 @@ export function startUpkeep(
     clock,
     log: log.child("retention"),
     holdMs: () => config.spool.holdHours * hourMs,
+    visitEndOf: ({ sender: { visit, user } }) =>
+      visit && user && accounting.query({ name: "user", id: user })?.endsAt,
     keepPrintedMs: () => config.spool.keepPrintedHours * hourMs,
     // Jobs of print-room orders do not expire while their order is open. The box that keeps a second copy
     // counts too, so that a job ends on time while the box that took it is off.

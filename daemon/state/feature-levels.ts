@@ -274,3 +274,6 @@ export const boxReturnsFrom = 3;
 export const localRecordsFrom = 4;
 /** A printer's address can state `color=yes`, and a USB printer's `color=no`. An older box would not open it. */
 export const statedColorFrom = 4;
+
+/** Visits can last longer than an hour, and be more. An older box could not show their longer codes. */
+export const longVisitsFrom = 4;

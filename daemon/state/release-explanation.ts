@@ -1,6 +1,6 @@
 // Answers "would this print, and if not, what would?" by running the decision of `reserve` on a scratch view of
 // this box's state. Nothing is stored.
-import { type Account, fundsOf } from "../domain/money/account.ts";
+import { type Account, fundsOf, openAccount } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
 import { rangesOf, type Ticket } from "../domain/jobs/document.ts";
 import { type PrinterName, userAccount } from "../domain/ids.ts";
@@ -97,6 +97,12 @@ export class Rehearsal {
     return explanations;
   }
 
+  /** Adds a made-up user without credit to the scratch state. */
+  imagine(user: User): void {
+    this.#held.set(keys.user(user.id), user);
+    this.#held.set(keys.account(userAccount(user.id)), openAccount(userAccount(user.id), true));
+  }
+
   /** Decides another command on the same scratch state. */
   tryCommand(decide: (view: View) => object): Refusal | undefined {
     const outcome = decide(this.#openView());
@@ -127,7 +133,7 @@ export class Rehearsal {
   }
 
   #ownerOf({ job: { sender } }: Pick<PlannedRelease, "job">): User | undefined {
-    return sender.user && this.#state.get(keys.user(sender.user));
+    return sender.user && this.#openView().get(keys.user(sender.user));
   }
 
   #decide(view: View, release: PlannedRelease): ReleaseFindings {

@@ -371,6 +371,7 @@ test("in the demo, a guest uploads a document and pays for it on the simulated c
   await chooser.setFiles([
     { name: "Lettre.pdf", mimeType: "application/pdf", buffer: Buffer.from(buildCalibrationPdf("Lettre")) },
   ]);
+  await page.getByRole("button", { name: say("fr", "visit.continue") }).click();
   await page.getByRole("button", { name: /^Payer/ }).click();
   await page.getByText("Aucun argent n’est débité").waitFor();
   await page.getByRole("button", { name: "Payer", exact: true }).click();

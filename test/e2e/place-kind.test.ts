@@ -78,6 +78,7 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
     [["Équipe", "establishment"]],
   );
   assert.equal((await client.call("GET /api/v1/tills", {})).tills.length, 1);
+  assert.equal((await client.call("GET /api/v1/visits", {})).keepHours, 24);
   assert.ok(!(await client.call("GET /api/v1/unused-services", {})).names.includes("guests"));
 
   await page.getByRole("link", { name: "Aller à la console" }).click();
@@ -110,6 +111,7 @@ test("the command line presets an empty box that has no name yet", async (t) => 
   const quoin = (...args: string[]) =>
     runQuoinInProcess(["establishment", ...args, "--data", data, "--language", "en"]);
   assert.match((await quoin("--kind", "shop")).stdout, /Copy shop, with customers/);
+  assert.equal((await client.call("GET /api/v1/visits", {})).keepHours, 1);
   await assertCalendarYear(client);
   assert.ok(!(await client.call("GET /api/v1/unused-services", {})).names.includes("guests"));
   assert.match((await quoin("--kind", "office", "--dry-run")).stdout, /Tabs shown: Queues/);

@@ -65,9 +65,18 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
   await page.goto(new URL("/?printer=hall", box.ready.http).href);
   await page.getByRole("link", { name: say("fr", "visit.title") }).click();
   await page.getByRole("button", { name: say("fr", "visit.choose") }).waitFor();
+  await page.getByRole("cell", { name: "0,10" }).first().waitFor();
   await picture("visit-start");
   await accessible();
   await choose(page, pdf("Dossier", 4));
+  const total = page.getByRole("status", { name: say("fr", "visit.total") });
+  await page.getByRole("button", { name: say("fr", "visit.copies.more") }).click();
+  await total.getByText("0,80").waitFor();
+  await page.getByRole("button", { name: say("fr", "visit.copies.fewer") }).click();
+  await total.getByText("0,40").waitFor();
+  await picture("visit-options");
+  await accessible();
+  await page.getByRole("button", { name: say("fr", "visit.continue") }).click();
   await page.getByRole("button", { name: fill("fr", "visit.pay", { amount: "0,50 €" }) }).waitFor();
   await picture("visit-to-pay");
   await accessible();
@@ -77,6 +86,7 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
   await choose(other.page, pdf("Secret", 2));
   await other.page.getByText("Secret").waitFor();
   assert.equal(await other.page.getByText("Dossier").count(), 0);
+  await other.page.getByRole("button", { name: say("fr", "visit.continue") }).click();
 
   await page.getByRole("button", { name: fill("fr", "visit.pay", { amount: "0,50 €" }) }).click();
   await page.getByRole("button", { name: "Pay" }).click();

@@ -16,19 +16,18 @@ import { hasFinishPositions, PrintOptions } from "./print-options.tsx";
 
 type JobChange = Body<"PATCH /api/v1/me/jobs/{job}">;
 
+export const useJobChange = (job: MyJobView) =>
+  useApiAction("PATCH /api/v1/me/jobs/{job}", (body: JobChange) => ({ params: { job: job.id }, body }), {
+    refetch: "awaited",
+    // Send a job's option changes to the box one at a time, so that the later of two quick taps wins.
+    scope: { id: job.id },
+  });
+
 export function JobOptions({ job }: { readonly job: MyJobView }) {
   const { say } = useWords();
   /** The copies field's text while it is being edited. If it is left empty, the saved value returns. */
   const [typed, setTyped] = useState<number | string>();
-  const { mutate, error } = useApiAction(
-    "PATCH /api/v1/me/jobs/{job}",
-    (body: JobChange) => ({ params: { job: job.id }, body }),
-    {
-      refetch: "awaited",
-      // Send a job's option changes to the box one at a time, so that the later of two quick taps wins.
-      scope: { id: job.id },
-    },
-  );
+  const { mutate, error } = useJobChange(job);
   return (
     <Stack gap="sm">
       {(job.documentPages ?? 1) > 1 && <PagePicker job={job} set={(pages) => mutate({ pages })} />}
@@ -48,29 +47,7 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
           onBlur={() => setTyped(undefined)}
         />
         {job.colored && <ColorSwitch job={job} change={(color) => mutate({ color })} />}
-        <SidesSelect job={job} change={(sides) => mutate({ sides })} />
-        {(job.documentPages ?? 1) > 1 && (
-          <ValueSelect
-            label={say("ticket.layout")}
-            value={job.layout}
-            options={{
-              1: "1",
-              2: "2",
-              4: "4",
-              6: "6",
-              9: "9",
-              16: "16",
-              booklet: say("ticket.layout.booklet"),
-            }}
-            change={(layout) => mutate({ layout })}
-          />
-        )}
-        {job.papers.length > 1 && (
-          <PaperSelect job={job} change={(paper) => paper !== "other" && mutate({ paper })} />
-        )}
-        {job.finishings.length > 1 && !hasFinishPositions(job) && (
-          <FinishingSelect job={job} change={(finishing) => mutate({ finishing })} />
-        )}
+        <SheetOptions job={job} change={mutate} />
       </SimpleGrid>
       <PrintOptions job={job} onChange={(options) => mutate({ options })} />
       {job.extras && !job.asked?.fields && <JobFields job={job} />}
@@ -93,6 +70,38 @@ export function JobOptions({ job }: { readonly job: MyJobView }) {
 interface OptionProps<Value> {
   readonly job: MyJobView;
   readonly change: (value: Value) => void;
+}
+
+/** How the pages are put on paper: sides, layout, size and finishing. */
+export function SheetOptions({ job, change }: OptionProps<JobChange>) {
+  const { say } = useWords();
+  return (
+    <>
+      <SidesSelect job={job} change={(sides) => change({ sides })} />
+      {(job.documentPages ?? 1) > 1 && (
+        <ValueSelect
+          label={say("ticket.layout")}
+          value={job.layout}
+          options={{
+            1: "1",
+            2: "2",
+            4: "4",
+            6: "6",
+            9: "9",
+            16: "16",
+            booklet: say("ticket.layout.booklet"),
+          }}
+          change={(layout) => change({ layout })}
+        />
+      )}
+      {job.papers.length > 1 && (
+        <PaperSelect job={job} change={(paper) => paper !== "other" && change({ paper })} />
+      )}
+      {job.finishings.length > 1 && !hasFinishPositions(job) && (
+        <FinishingSelect job={job} change={(finishing) => change({ finishing })} />
+      )}
+    </>
+  );
 }
 
 function SidesSelect({ job, change }: OptionProps<MyJobView["sides"]>) {

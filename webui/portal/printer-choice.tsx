@@ -64,7 +64,7 @@ export type PrinterPlace = MyJobView["places"][number];
 const { compare } = new Intl.Collator(undefined, { numeric: true });
 
 /** Lists the printers available for these jobs, sorted by name. */
-const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
+export const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
   [
     ...new Map(
       jobs.flatMap(({ held, places }) => (held ? places : [])).map((place) => [place.printer, place]),

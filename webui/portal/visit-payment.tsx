@@ -1,5 +1,4 @@
-// Payment options for a visitor without an account: by card on a provider's page, with a voucher, or at the
-// desk.
+// Payment options for a visitor without an account: by card on a provider's page, or with a voucher.
 import { Button, Stack, Text } from "@mantine/core";
 import { useEffect, useState } from "react";
 import { useApiAction } from "../shared/actions.ts";
@@ -50,8 +49,7 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
         <Text size="sm">{say("visit.pay.least", { amount: money(minPayment) })}</Text>
       )}
       <ProblemNotice error={pay.error} />
-      <Text size="sm">{say("visit.pay.desk")}</Text>
-      <Button variant="subtle" aria-expanded={hasVoucher} onClick={() => setVoucher(!hasVoucher)}>
+      <Button variant="default" size="lg" aria-expanded={hasVoucher} onClick={() => setVoucher(!hasVoucher)}>
         {say("visit.voucher")}
       </Button>
       {hasVoucher && <VoucherForm />}

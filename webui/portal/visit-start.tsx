@@ -1,17 +1,18 @@
-// Start page for printing without an account. Choosing a document starts a visitor session and uploads the
-// document at once.
-import { Anchor, Button, Card, Center, FileButton, Group, Stack, Text, Title } from "@mantine/core";
-import { IconPlus } from "@tabler/icons-react";
+// Start page for printing without an account. It shows the prices. Choosing a document starts a visitor session
+// and uploads the document at once.
+import type { VisitorPriceView } from "../../daemon/features/people/routes/visits.ts";
+import { Anchor, Button, FileButton, Table, Text, Title } from "@mantine/core";
+import { IconCamera, IconFileText, IconPhoto, IconFileDescription, IconUpload } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
 import { useApiAction } from "../shared/actions.ts";
-import { EstablishmentMark } from "../shared/establishment-mark.tsx";
-import { LanguageChoice } from "../shared/language-choice.tsx";
 import { useApi } from "../shared/queries.ts";
-import { ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
+import { Hint, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { buildAcceptAttribute } from "./upload-button.tsx";
 import { queueUploads } from "./upload-queue.ts";
+import { VisitFrame } from "./visit-frame.tsx";
+import classes from "./visit.module.css";
 
 export function VisitStartPage({ entered }: { readonly entered: (session: SessionView) => void }) {
   const { say } = useWords();
@@ -25,42 +26,83 @@ export function VisitStartPage({ entered }: { readonly entered: (session: Sessio
     refetch: false,
   });
   if (error && !data) return <UnreachableNotice />;
+  const foot = data?.open && (
+    <>
+      <ProblemNotice error={begin.error} />
+      <FileButton
+        onChange={(files) => files.length > 0 && begin.mutate(files)}
+        accept={buildAcceptAttribute(data.documentFormats)}
+        multiple
+      >
+        {(props) => (
+          <Button
+            {...props}
+            size="lg"
+            loading={begin.isPending}
+            leftSection={<IconUpload size={20} aria-hidden />}
+          >
+            {say("visit.choose")}
+          </Button>
+        )}
+      </FileButton>
+      <FileButton onChange={(photo) => photo && begin.mutate([photo])} accept="image/*" capture="environment">
+        {(props) => (
+          <Button
+            {...props}
+            size="lg"
+            variant="default"
+            hiddenFrom="sm"
+            disabled={begin.isPending}
+            leftSection={<IconCamera size={20} aria-hidden />}
+          >
+            {say("visit.photo")}
+          </Button>
+        )}
+      </FileButton>
+      <Hint ta="center">{say("visit.kept", { n: data.keepHours })}</Hint>
+    </>
+  );
   return (
-    <Center mih="100dvh" p="md" component="main">
-      <Stack w="100%" maw={420} gap="lg">
-        <EstablishmentMark size={56} isStacked />
-        <Title order={1} size="h2" ta="center">
-          {say("visit.title")}
-        </Title>
-        <Card bg="var(--quoin-card)" shadow="sm" p="lg">
-          <Stack ta="center">
-            <Text>{data?.open === false ? say("visit.off") : say("visit.hint")}</Text>
-            <ProblemNotice error={begin.error} />
-            {data?.open && (
-              <FileButton
-                onChange={(files) => files.length > 0 && begin.mutate(files)}
-                accept={buildAcceptAttribute(data.documentFormats)}
-                multiple
-              >
-                {(props) => (
-                  <Button
-                    {...props}
-                    size="lg"
-                    loading={begin.isPending}
-                    leftSection={<IconPlus size={20} aria-hidden />}
-                  >
-                    {say("visit.choose")}
-                  </Button>
-                )}
-              </FileButton>
-            )}
-          </Stack>
-        </Card>
-        <Group justify="space-between">
-          <Anchor href="/">{say("visit.sign-in")}</Anchor>
-          <LanguageChoice />
-        </Group>
-      </Stack>
-    </Center>
+    <VisitFrame foot={foot}>
+      <div className={classes.picture} aria-hidden>
+        <IconFileText size={80} stroke={0.8} />
+        <IconFileDescription size={112} stroke={0.7} />
+        <IconPhoto size={80} stroke={0.8} />
+      </div>
+      <Title order={1} size="h2">
+        {say("visit.title")}
+      </Title>
+      <Text>{data?.open === false ? say("visit.off") : say("visit.hint")}</Text>
+      {data && data.prices.length > 0 && <PriceTable prices={data.prices} />}
+      <Anchor href="/" py={10}>
+        {say("visit.sign-in")}
+      </Anchor>
+    </VisitFrame>
+  );
+}
+
+function PriceTable({ prices }: { readonly prices: readonly VisitorPriceView[] }) {
+  const { say, money } = useWords();
+  const format = (range: VisitorPriceView["mono"]): string =>
+    range ? [...new Set([range.least, range.most])].map((price) => money(price)).join(" – ") : "–";
+  return (
+    <Table fz="md" horizontalSpacing={0} className="figures">
+      <Table.Thead>
+        <Table.Tr>
+          <Table.Th>{say("visit.per-page")}</Table.Th>
+          <Table.Th ta="right">{say("visit.black")}</Table.Th>
+          <Table.Th ta="right">{say("portal.color")}</Table.Th>
+        </Table.Tr>
+      </Table.Thead>
+      <Table.Tbody>
+        {prices.map(({ size, mono, color }) => (
+          <Table.Tr key={size}>
+            <Table.Td>{size.toUpperCase()}</Table.Td>
+            <Table.Td ta="right">{format(mono)}</Table.Td>
+            <Table.Td ta="right">{format(color)}</Table.Td>
+          </Table.Tr>
+        ))}
+      </Table.Tbody>
+    </Table>
   );
 }

@@ -33,6 +33,8 @@ export interface BrowserSession {
    * invalidates the session.
    */
   readonly returns?: number;
+  /** The session of a long visit lasts this long, idle or not, because a visitor cannot sign in again. */
+  readonly lastsMs?: number;
 }
 
 /** A session expires after 12 idle hours, and after 30 days in any case. */
@@ -69,5 +71,7 @@ export const mayChoosePassword = ({ createdAt }: BrowserSession, user: User, now
   hasValidSlip(user, now) && Math.abs(now - createdAt) < passwordChoiceMs;
 
 /** Whether a session has expired. Setting the clock back does not extend it. */
-export const isSessionExpired = ({ createdAt, seenAt }: BrowserSession, now: number): boolean =>
-  Math.abs(now - seenAt) >= sessionIdleTimeoutMs || Math.abs(now - createdAt) >= maxSessionAgeMs;
+export const isSessionExpired = ({ createdAt, seenAt, lastsMs }: BrowserSession, now: number): boolean =>
+  lastsMs !== undefined
+    ? Math.abs(now - createdAt) >= lastsMs
+    : Math.abs(now - seenAt) >= sessionIdleTimeoutMs || Math.abs(now - createdAt) >= maxSessionAgeMs;

@@ -1,5 +1,5 @@
 // A user, their secrets, sessions and locks.
-import type { SourceName, UserId } from "../ids.ts";
+import type { PrinterName, SourceName, UserId } from "../ids.ts";
 import type { Money } from "../money/money.ts";
 import type { PersonProfile } from "./person-fields.ts";
 import type { NoticeChoices, NoticeEvent } from "../reports/user-notification.ts";
@@ -158,6 +158,8 @@ export interface User extends PersonProfile {
   readonly visit?: string;
   /** Set on a visit that began while `visits.offered` was on. It gets its group's offered pages and payer. */
   readonly visitOffered?: true;
+  /** The printer at which a visitor means to print. */
+  readonly visitPrinter?: PrinterName;
   /** Alternative logins of this user. */
   readonly logins?: readonly string[];
   /**

@@ -1,23 +1,30 @@
-// A visit: a person without an account sends documents, pays, and prints them with a code. It ends after an
-// hour, with all of its documents.
+// A visit: a person without an account sends documents, pays, and prints them with a code. It ends after the
+// hours that the place has set, with all of its documents.
 
 import { requiredCodeDigits } from "../access/sign-in-code-length.ts";
-import { minuteMs } from "../time-units.ts";
+import { hourMs, minuteMs } from "../time-units.ts";
 
 /**
- * How long a visit lasts. It is two minutes short of an hour, since closing the visitor's account and
+ * How long a visit lasts. It is two minutes short of its hours, since closing the visitor's account and
  * deleting the documents take up to a minute each.
  */
-export const visitMs = 58 * minuteMs;
-/** Maximum number of people who can be printing without an account (on a visit) at once, across all boxes. */
-export const maxVisits = 1_000;
+export const visitMs = (hours: number): number => hours * hourMs - 2 * minuteMs;
+/** A week, which outlasts a long weekend. */
+export const maxVisitHours = 168;
+/** Maximum number of visits at once, across all boxes. It is more than one box lets begin in a day. */
+export const maxVisits = 10_000;
 /** Maximum number of held documents for one person who prints without an account. */
 export const maxVisitDocuments = 10;
 
 const minDigits = 6;
 
 /**
- * Returns how many digits a visitor's print code needs when this many visits are active. The length is chosen
- * so that at most one guess in 10,000 hits a valid code, as with users' codes.
+ * Returns how many digits a visitor's print code needs when this many visits are active. At most one guess in
+ * 10,000 hits a valid code, as with users' codes. A life ten times as long allows ten times as many guesses, and
+ * so adds a digit.
  */
-export const visitDigits = (visits: number): number => Math.max(minDigits, requiredCodeDigits(visits));
+export const visitDigits = (visits: number, hours = 1): number =>
+  Math.max(minDigits, requiredCodeDigits(visits)) + Math.ceil(Math.log10(hours));
+
+/** Says whether a login was made up for a visit, and so means nothing to a reader. */
+export const isVisitLogin = (login: string): boolean => /^visit-\d{8}$/.test(login);

@@ -3,14 +3,9 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import { type Money, money } from "../../domain/money/money.ts";
-import type { Offer } from "../../domain/limits/offer.ts";
-import { joinOffers } from "../../domain/limits/offered-pages.ts";
-import type { Quote } from "../../domain/jobs/price.ts";
-import type { Refusal } from "../../domain/refusal.ts";
-import { certainRefusalOf, computeMissingCredit, missingCreditOf } from "../../domain/jobs/release-step.ts";
+import { isPayable, listPricedJobs, sumPrices, sumPrintable } from "../../domain/jobs/joint-price.ts";
+import { computeMissingCredit } from "../../domain/jobs/release-step.ts";
 import { toEffectField } from "../../domain/limits/rule-effect.ts";
-import { sumBy } from "../../domain/sum.ts";
 import type { Language } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { isPrinterDown, mapPrinterStates } from "./job-printers.ts";
@@ -52,13 +47,6 @@ export function* quoteJobs(context: JobsContext, user: UserId, refs: readonly Jo
 
 type PrinterQuote = ReturnType<typeof quoteAtPrinter> extends LongWork<infer Result> ? Result : never;
 
-interface PricedJob {
-  readonly job: Job;
-  readonly quote: Quote;
-  readonly refusal: Refusal | undefined;
-  readonly credit: Money | undefined;
-}
-
 /**
  * Prices the jobs at one printer, each as if those before it had printed. Leaves out the jobs that have no price
  * there. A single job comes with a breakdown of its price.
@@ -70,11 +58,7 @@ function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName,
     jobs: asked,
     depth: "verdict",
   });
-  const priced = explanations.flatMap(([explanation], n): PricedJob[] => {
-    if (!explanation?.quote) return [];
-    const { quote, credit } = explanation;
-    return [{ job: jobs[n] as Job, quote, credit, refusal: certainRefusalOf(explanation) }];
-  });
+  const priced = listPricedJobs(jobs, explanations);
   const refused = priced.flatMap((each) =>
     each.refusal && !isPayable(each)
       ? { id: each.job.id, sentence: refusalSentence(language, each.refusal, core.currency, core.zone) }
@@ -94,25 +78,5 @@ function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName,
     })),
     ...(refused.length > 0 ? { refused } : {}),
     printable: sumPrintable(priced.filter(isPayable)),
-  };
-}
-
-/** Whether a job prints, at least once its owner has added credit. */
-const isPayable = ({ refusal, credit }: PricedJob): boolean =>
-  !refusal || (missingCreditOf(refusal) !== undefined && credit !== undefined);
-
-const sumPrices = (jobs: readonly PricedJob[]): Money => money(sumBy(jobs, ({ quote }) => quote.total));
-
-function sumPrintable(jobs: readonly PricedJob[]) {
-  // The first job that lacks credit uses up all there is, so the later ones lack their whole price.
-  const first = jobs.findIndex(({ refusal }) => refusal);
-  const later = sumPrices(jobs.slice(first + 1).filter(({ quote }) => !quote.purse));
-  const short = missingCreditOf(jobs[first]?.refusal);
-  const covered = jobs.flatMap(({ job, refusal }) => (refusal ? [] : job.id));
-  const offer = jobs.reduce<Offer | undefined>((sum, { quote }) => joinOffers(sum, quote.offered), undefined);
-  return {
-    total: sumPrices(jobs),
-    ...defined({ offer }),
-    ...(short === undefined ? {} : { missing: short + later, covered }),
   };
 }

@@ -3,9 +3,10 @@ import type { Core } from "../../core.ts";
 import type { QueueName } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
 import type { Queue } from "../../domain/printers/printing.ts";
-import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import { maxVisitDocuments } from "../../domain/people/visit.ts";
+import { sumBy } from "../../domain/sum.ts";
 import type { Upload } from "./listeners/uploads.ts";
 import type { JobsContext } from "./service.ts";
 
@@ -26,6 +27,18 @@ export function chooseUploadQueue(
 const hasReachedVisitLimit = ({ accounting }: Core, me: User): boolean =>
   me.visit !== undefined && accounting.query({ name: "jobs", user: me.id }).length >= maxVisitDocuments;
 
+/** All visitors share one person's room in the spool. One who stays for long may fill only this part of it. */
+const longVisitShare = 1 / 16;
+
+function exceedsVisitShare({ accounting, config }: Core, me: User): boolean {
+  if (me.visit === undefined || config.visits.keepHours === 1) return false;
+  const bytes = sumBy(
+    accounting.query({ name: "jobs", user: me.id }),
+    ({ document }) => document?.bytes ?? 0,
+  );
+  return bytes > config.spool.maxBytesPerPerson * longVisitShare;
+}
+
 /** Creates a job from a document that a user uploads in the portal. */
 export async function uploadDocument(
   context: JobsContext,
@@ -36,5 +49,9 @@ export async function uploadDocument(
   const queue = chooseUploadQueue(context, me, queueName);
   if (!queue) return notFound("queue", queueName ?? "");
   if (hasReachedVisitLimit(context, me)) return refuse("spool-quota-reached");
-  return context.upload({ ...upload, user: me, queue });
+  const job = await context.upload({ ...upload, user: me, queue });
+  if (isRefusal(job) || !exceedsVisitShare(context, me)) return job;
+  const by = { kind: "box", name: context.box } as const;
+  await context.accounting.execute({ name: "cancel-job", by, job: job.id, reason: "spool-quota-reached" });
+  return refuse("spool-quota-reached");
 }

@@ -1,7 +1,8 @@
 // The API handlers of the people feature.
+import { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
+import type { PrinterName, UserId } from "../../domain/ids.ts";
 import { type UnitKind, unitKinds } from "../../domain/people/organisational-unit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { noSuchUser, withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
@@ -389,8 +390,13 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   // Visits, in which somebody prints without an account.
 
-  "GET /api/v1/visits": ({ visits, documentFormats }) => ({
-    open: visits.isOpen,
+  "GET /api/v1/visits": ({ visits: { isOpen, queue }, documentFormats, accounting, config }) => ({
+    open: isOpen,
+    keepHours: config.visits.keepHours,
+    prices:
+      isOpen && queue
+        ? [...accounting.query({ name: "visitor-prices", queue, group: config.visits.group })]
+        : [],
     documentFormats: [...documentFormats],
   }),
 
@@ -410,10 +416,24 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     return buildSessionView(context, user, hash);
   },
 
-  "GET /api/v1/me/visit": ({ visits }, { me }) => {
-    const code = me.visit === undefined ? undefined : visits.codeOf(me);
+  "GET /api/v1/me/visit": (context, { me, language }) => {
+    const code = me.visit === undefined ? undefined : context.visits.codeOf(me);
     if (code === undefined || me.endsAt === undefined) return notFound("visit", me.login);
-    return { endsAt: me.endsAt, code };
+    const bill = computeVisitBill(context, me);
+    const documents = bill.printer
+      ? priceVisitDocuments(context, me, bill.printer as PrinterName, language)
+      : [];
+    return { endsAt: me.endsAt, code, bill, documents };
+  },
+
+  "PATCH /api/v1/me/visit": async (context, { me, by, body: { printer } }) => {
+    const visitor = await context.accounting.execute({
+      name: "choose-visit-printer",
+      by,
+      user: me.id,
+      printer,
+    });
+    return isRefusal(visitor) ? visitor : computeVisitBill(context, visitor);
   },
 
   "POST /api/v1/me/visit/voucher": (context, { me, by, id }) => giveRestAsVoucher(context, me.id, by, id),

@@ -18,6 +18,7 @@ export type { CardReading } from "./card-enrolment-from-web.ts";
 export { handlers } from "./handlers.ts";
 export type { PeopleService } from "./service.ts";
 export { randomDigits } from "./sign-in-code-generator.ts";
+export { computeVisitBill } from "./visit-bill.ts";
 export type { Visits } from "./visits.ts";
 
 interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {

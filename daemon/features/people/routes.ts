@@ -9,6 +9,8 @@ import { userActRoutes } from "./routes/user-acts.ts";
 import { userRoutes } from "./routes/users.ts";
 import { visitRoutes } from "./routes/visits.ts";
 
+export { visitBill } from "./routes/visits.ts";
+
 export const routes = {
   ...guestRoutes,
   ...myRoutes,

@@ -9,7 +9,7 @@ import type { Queue } from "../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { countOf } from "../../domain/access/sign-in-lockout.ts";
 import type { User } from "../../domain/people/user.ts";
-import { maxVisits, visitDigits } from "../../domain/people/visit.ts";
+import { maxVisitHours, maxVisits, visitDigits } from "../../domain/people/visit.ts";
 import { Fault } from "../../runtime/faults.ts";
 import { newSalt, type Random, uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
@@ -41,7 +41,9 @@ export interface Visitor {
  * use, so this many failed attempts indicate a bug.
  */
 const maxAttempts = 20;
-const maxCodeDigits = visitDigits(maxVisits);
+const maxCodeDigits = visitDigits(maxVisits, maxVisitHours);
+/** The first digits of a code are derived by themselves, as older boxes derive a whole code. */
+const headDigits = 7;
 const loginDigits = 8;
 
 export class Visits {
@@ -74,7 +76,7 @@ export class Visits {
     const { address } = visitor;
     const counts = [...listAddressCounts(this.#parts, "visits-of-address", address), countOf("visits", box)];
     const refusal = await this.#tries.admit(counts, { way: "web", address });
-    return refusal ?? this.#open(visitor, config.visits.group || undefined);
+    return refusal ?? this.#open(visitor, config.visits.group || undefined, config.visits.keepHours);
   }
 
   /**
@@ -85,7 +87,11 @@ export class Visits {
     return this.#open({ hash: newSalt(this.#parts.random), address: "", agent: "", language });
   }
 
-  async #open({ hash, address, agent, language }: Visitor, group?: string): Promise<User | Refusal> {
+  async #open(
+    { hash, address, agent, language }: Visitor,
+    group?: string,
+    hours = 1,
+  ): Promise<User | Refusal> {
     const { accounting, secrets, clock, random, config } = this.#parts;
     const user = uuidv7(clock.now(), random) as UserId;
     const login = `visit-${randomDigits(random, loginDigits)}`;
@@ -104,6 +110,7 @@ export class Visits {
         ...identity,
         ...defined({ group }),
         ...(group !== undefined && config.visits.offered ? { offered: true } : {}),
+        ...(hours > 1 ? { hours } : {}),
         index,
         digits,
         session,
@@ -132,7 +139,9 @@ export class Visits {
     const hash = createHash("sha256")
       .update(this.#parts.secrets.mac(`visit ${user} ${attempt}`))
       .digest();
-    return String(hash.readBigUInt64BE() % 10n ** BigInt(maxCodeDigits)).padStart(maxCodeDigits, "0");
+    const digitsAt = (offset: number, length: number): string =>
+      String(hash.readBigUInt64BE(offset) % 10n ** BigInt(length)).padStart(length, "0");
+    return digitsAt(0, headDigits) + digitsAt(8, maxCodeDigits - headDigits);
   }
 }
 

@@ -70,10 +70,15 @@ export async function changeEstablishment(
     return saved;
   }
   // A preset yields to a value that somebody has set.
-  const isUnset = context.settings
-    .list()
-    .some(({ name, source }) => name === "visits.open" && source === "default");
-  return presets && isFirstChoice && isWalkIn(kind) && isUnset ? set("visits.open", "true") : undefined;
+  const preset = async (setting: string, text: string): Promise<Refusal | undefined> =>
+    context.settings.list().some(({ name, source }) => name === setting && source === "default")
+      ? set(setting, text)
+      : undefined;
+  const notOpened =
+    presets && isFirstChoice && isWalkIn(kind) ? await preset("visits.open", "true") : undefined;
+  // The first run declines the presets because it asks about them, but it does not ask how long visits last.
+  const isNewLibrary = newKind === "library" && isEmpty(context);
+  return notOpened ?? (isNewLibrary ? preset("visits.keepHours", "24") : undefined);
 }
 
 /** True while there is nobody but the first administrator, and nothing that a preset could affect. */

@@ -1,5 +1,6 @@
 // Finds the customer at the cash desk by card, by the code of a visitor without an account, or by name.
 
+import { computeVisitBill } from "../people/index.ts";
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { splitSearchWords } from "../../domain/search-text.ts";
@@ -15,7 +16,10 @@ const maxSearchResults = 8;
  * documents. A regular user's sign-in code is deliberately not matched.
  */
 function findVisitorByCode({ accounting, secrets }: Core, code: string): User | undefined {
-  const user = accounting.query({ name: "user-by-code", indexes: [secrets.codeIndex(code)] });
+  const user = accounting.query({
+    name: "user-by-code",
+    indexes: [secrets.codeIndex(code.replace(/\s/g, ""))],
+  });
   return user?.visit === undefined ? undefined : user;
 }
 
@@ -39,7 +43,8 @@ export function findPayers(
   } as const;
   const found = owner ? [owner] : accounting.query(query).users;
   return {
-    people: found.map(({ id, login, name, department, limited }) => {
+    people: found.map((user) => {
+      const { id, login, name, department, limited } = user;
       const { spendable = 0, own = 0, debt = 0 } = accounting.query({ name: "user-credit", user: id }) ?? {};
       return {
         login,
@@ -48,6 +53,7 @@ export function findPayers(
         own,
         ...defined({ department }),
         ...(limited && debt > 0 ? { debt } : {}),
+        ...(user.visit === undefined ? {} : { visit: computeVisitBill(core, user) }),
       };
     }),
   };

@@ -1,4 +1,5 @@
 // Routes for the cash desk: tills, their payments, receipts and closings.
+import { visitBill } from "../people/routes.ts";
 import { z } from "zod";
 import { namePattern, type RowId, type TillName } from "../../domain/ids.ts";
 import { closingSpans, payForms, tillActs } from "../../domain/money/till.ts";
@@ -101,6 +102,7 @@ const person = z.object({
   own: moneyOut,
   /** The person's debt. Absent if they owe nothing. */
   debt: moneyOut.exactOptional(),
+  visit: visitBill.exactOptional(),
 });
 export type TillPersonView = z.output<typeof person>;
 
@@ -223,8 +225,8 @@ export const routes = defineRoutes("books", {
   },
   "GET /api/v1/tills/{till}/people": {
     summary: {
-      en: "Find a till's customer by card or by part of their name",
-      fr: "Chercher un client de la caisse par carte ou par une partie du nom",
+      en: "Find a till's customer by card, by a visitor's code or by part of their name",
+      fr: "Chercher un client de la caisse par carte, par code de visiteur ou par une partie du nom",
     },
     who: "operator",
     permission: "money.add",

@@ -71,6 +71,8 @@ export interface RetentionDeps {
   readonly log: Log;
   /** How long a job is held for its owner. It is a setting, so it is read on every sweep. */
   readonly holdMs: () => number;
+  /** For the job of a visitor without an account, when the visit ends. That replaces the hold time. */
+  readonly visitEndOf?: (job: Job) => number | undefined;
   /** The jobs whose documents are in this box's spool. */
   readonly jobs: () => readonly Job[];
   readonly holds: Pick<HoldTimes, "count" | "of" | "keep" | "isSettling" | "forgetDate">;
@@ -101,6 +103,14 @@ export interface Retention {
   stop(): Promise<void>;
 }
 
+/** The closing of a visit cancels its jobs within this time, unless this box is cut off. */
+const visitClosingMs = 60_000;
+
+function hasOutlivedVisit({ visitEndOf, holds }: RetentionDeps, job: Job): boolean {
+  const end = visitEndOf?.(job);
+  return end !== undefined && isHeld(job) && job.createdAt + holds.of(job.id) > end + visitClosingMs;
+}
+
 /** Creates the regular sweep that warns owners, cancels overdue jobs and destroys documents. */
 export function createRetention(deps: RetentionDeps): Retention {
   const { spool, holds, clock, log } = deps;
@@ -112,8 +122,9 @@ export function createRetention(deps: RetentionDeps): Retention {
   let schedule: ScheduledTask | undefined;
 
   const cancelOverdue = async (): Promise<void> => {
-    const jobs = deps.jobs();
-    holds.count(jobs);
+    const all = deps.jobs();
+    const jobs = all.filter((job) => deps.visitEndOf?.(job) === undefined);
+    holds.count(all);
     await holds.keep();
     // A warning says when the job expires, so hold it back until the box knows how long it was off.
     const expiring = holds.isSettling() ? [] : findExpiringJobs(jobs, deps.holdMs(), (id) => holds.of(id));
@@ -121,10 +132,10 @@ export function createRetention(deps: RetentionDeps): Retention {
       holds.forgetDate(job);
       await attempt("owner not warned", job, () => deps.warn(job, leftMs));
     }
-    const overdueJobs = findOverdueJobs(jobs, deps.holdMs(), (id) => holds.of(id)).slice(
-      0,
-      maxCancelsPerSweep,
-    );
+    const overdueJobs = [
+      ...findOverdueJobs(jobs, deps.holdMs(), (id) => holds.of(id)),
+      ...all.filter((job) => hasOutlivedVisit(deps, job)),
+    ].slice(0, maxCancelsPerSweep);
     for (const job of overdueJobs) {
       await attempt("job not canceled", job.id, () => deps.cancel(job.id, "retention"));
     }

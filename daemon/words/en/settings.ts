@@ -81,7 +81,11 @@ export const settings = {
   },
   "visits.open": {
     label: "People can print without an account",
-    what: "They scan a code, send a document, pay, and print it with six digits.",
+    what: "They scan a code, send a document, pay, and print it with a few digits.",
+  },
+  "visits.keepHours": {
+    label: "Their documents are kept for",
+    what: "With a day, people can send from home. Codes get longer. Visits under way keep their end.",
   },
   "visits.queue": { label: "Queue of their documents", what: "Empty: the default queue." },
   "visits.group": { label: "Their group", what: "For their prices. Empty: none." },

@@ -107,7 +107,11 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "visits.open": {
     label: "Chacun peut imprimer sans compte",
-    what: "On scanne un code, on envoie un document, on paie, on imprime avec six chiffres.",
+    what: "On scanne un code, on envoie un document, on paie, on imprime avec quelques chiffres.",
+  },
+  "visits.keepHours": {
+    label: "Durée de garde de leurs documents",
+    what: "Un jour permet d'envoyer de chez soi. Les codes s'allongent. Les visites en cours gardent leur fin.",
   },
   "visits.queue": {
     label: "File de leurs documents",

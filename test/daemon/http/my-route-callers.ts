@@ -18,6 +18,7 @@ export const myRouteCallers = {
   "POST /api/v1/me/orders": "pm",
   "PUT /api/v1/me/orders/{order}": "pm",
   "GET /api/v1/me/visit": "pm",
+  "PATCH /api/v1/me/visit": "pm",
   "POST /api/v1/me/visit/voucher": "pm!",
   "GET /api/v1/me/clouds": "pm",
   "POST /api/v1/me/clouds/{cloud}/sign-in": "pm",

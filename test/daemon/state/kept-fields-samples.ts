@@ -194,6 +194,7 @@ export const samples: Samples<CommandName> = {
     digits: 6,
     session: { hash: `vs-${world.revision}`, address: "", agent: "" },
   }),
+  "choose-visit-printer": () => ({ by, user: visitor, printer: hall }),
   "sell-card": (world) => ({
     by,
     user: visitor,

@@ -71,7 +71,7 @@ const groups = {
       "address server port encryption signIn user password listen listenTls onlyEncrypted trustedService trustedRelays",
     ),
   },
-  guests: { service: "guests", names: under("visits", "open queue group offered") },
+  guests: { service: "guests", names: under("visits", "open keepHours queue group offered") },
   scans: { service: "scans", names: under("scans", "strictOwners keepDays maxBytes ftp ftpDataPort") },
   updates: { service: "updates", names: under("updates", "server trialMinutes directory") },
 } satisfies Record<string, SettingGroup>;

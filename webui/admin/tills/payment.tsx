@@ -1,5 +1,6 @@
 // Takes one payment: the card reader types the card number and Enter, then the cashier types the amount and
 // Enter. The form is then ready for the next person.
+import type { VisitBill } from "../../../daemon/features/people/routes/visits.ts";
 import { Alert, Button, Group, SegmentedControl, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
 import { useState } from "react";
@@ -104,12 +105,16 @@ function PersonSearch({
           <span className={classes.name}>
             {person.name}
             <Text component="span" c="dimmed" size="sm">
-              {[person.login === person.name ? undefined : person.login, person.department]
-                .filter(Boolean)
-                .join(" · ")}
+              {person.visit ? (
+                <BillLine bill={person.visit} />
+              ) : (
+                [person.login === person.name ? undefined : person.login, person.department]
+                  .filter(Boolean)
+                  .join(" · ")
+              )}
             </Text>
           </span>
-          <span className="figures">{money(person.spendable)}</span>
+          <span className="figures">{money(person.visit?.due ?? person.spendable)}</span>
         </UnstyledButton>
       ))}
       <ProblemNotice error={error} />
@@ -153,6 +158,7 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
             {say("till.other")}
           </Button>
         </Group>
+        {person.visit && <VisitorBill bill={person.visit} />}
         {person.debt !== undefined && (
           <Text c="var(--quoin-danger)" size="sm">
             {say("debts.owed", { amount: money(person.debt) })}
@@ -175,12 +181,33 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
   );
 }
 
+function BillLine({ bill: { documents, pages, due } }: { readonly bill: VisitBill }) {
+  const { say, money } = useWords();
+  return say("till.visit", { n: documents, pages: say("portal.pages", { n: pages }), amount: money(due) });
+}
+
+/** Shows what a visitor without an account has to pay. The desk never sees the titles. */
+function VisitorBill({ bill }: { readonly bill: VisitBill }) {
+  const { say, printerName } = useWords();
+  const printers = bill.printers.map((printer) => printerName(printer)).join(", ");
+  return (
+    <div>
+      <Text fw={600}>
+        <BillLine bill={bill} />
+      </Text>
+      {bill.documents > 0 && <Hint>{say("till.visit.at", { printers })}</Hint>}
+      {bill.leftOut > 0 && <Hint>{say("till.visit.left-out", { n: bill.leftOut })}</Hint>}
+    </div>
+  );
+}
+
 function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
   const { say, money } = useWords();
-  const form = useFields({ amount: undefined as number | undefined, paidBy: "cash" as PaymentForm });
+  const due = person.visit?.due || undefined;
+  const form = useFields({ amount: due, paidBy: "cash" as PaymentForm });
   const { amount, paidBy } = form.values;
   // Each preset button increments `times`, which remounts the amount field with `first` as its value.
-  const [preset, setPreset] = useState<{ readonly times: number; readonly first?: number }>({ times: 0 });
+  const [preset, setPreset] = useState({ times: 0, first: due });
   const pay = useApiAction(
     "POST /api/v1/tills/{till}/payments",
     (paidAmount: number) => ({
@@ -219,20 +246,21 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
           autoFocus
           {...omitUndefined({ first: preset.first })}
         />
-        {presetAmounts.map((each) => (
-          <Button
-            key={each}
-            variant="default"
-            size="md"
-            px="sm"
-            onClick={() => {
-              form.setValues({ amount: each });
-              setPreset({ times: preset.times + 1, first: each });
-            }}
-          >
-            {money(each)}
-          </Button>
-        ))}
+        {due === undefined &&
+          presetAmounts.map((each) => (
+            <Button
+              key={each}
+              variant="default"
+              size="md"
+              px="sm"
+              onClick={() => {
+                form.setValues({ amount: each });
+                setPreset({ times: preset.times + 1, first: each });
+              }}
+            >
+              {money(each)}
+            </Button>
+          ))}
       </Group>
       <SegmentedControl
         fullWidth

@@ -1,5 +1,6 @@
 // Lists a till's latest receipts. Each can be printed or mailed. Until the till's cash is counted, a receipt
 // can also be reversed.
+import { isVisitLogin } from "../../../daemon/domain/people/visit.ts";
 import { ActionIcon, Alert, Button, Group, Stack, Text, Title, Tooltip } from "@mantine/core";
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useState } from "react";
@@ -223,7 +224,10 @@ function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) 
           <Facts
             facts={[
               [say("portal.receipt.at"), date(at)],
-              [say("portal.receipt.for"), name === login ? name : `${name} (${login})`],
+              [
+                say("portal.receipt.for"),
+                name === login || isVisitLogin(login) ? name : `${name} (${login})`,
+              ],
               [say("till.form"), say(`till.form.${form}`)],
               [say("portal.receipt.by"), `${by}, ${till}`],
               ...(vat

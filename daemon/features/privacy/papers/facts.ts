@@ -42,6 +42,7 @@ export function collectRegisterFacts(core: PrivacyContext): RegisterFacts {
     clouds: clouds.nextcloud === undefined ? [] : [formatNameWithHost("Nextcloud", clouds.nextcloud)],
     mailToPrint: mailToPrint.address !== undefined,
     visits: visits.open,
+    visitHours: visits.keepHours,
     holdHours: spool.holdHours,
     keepPrintedHours: spool.keepPrintedHours,
     retention: accounting.query({ name: "retention" }),

@@ -31,6 +31,7 @@ export interface RegisterFacts {
   };
   readonly mailToPrint: boolean;
   readonly visits: boolean;
+  readonly visitHours: number;
   readonly holdHours: number;
   readonly keepPrintedHours: number;
   readonly retention: Retention;
@@ -161,6 +162,8 @@ function originsOf(facts: RegisterFacts): ComplianceSection {
 }
 
 const retentionOf = ({
+  visits,
+  visitHours,
   holdHours,
   keepPrintedHours,
   retention,
@@ -171,6 +174,7 @@ const retentionOf = ({
   table: [
     ["Données", "Durée"],
     ["Documents non retirés", formatHours(holdHours)],
+    ...(visits ? [["Documents des visiteurs sans compte", formatHours(visitHours)]] : []),
     [
       "Documents imprimés",
       keepPrintedHours === 0 ? "supprimés dans la minute" : formatHours(keepPrintedHours),

@@ -2,12 +2,12 @@
 // way as any user account that expires.
 import { openAccount } from "../../../domain/money/account.ts";
 import { defined } from "../../../domain/defined.ts";
-import { type UserId, userAccount } from "../../../domain/ids.ts";
+import { type PrinterName, type UserId, userAccount } from "../../../domain/ids.ts";
 import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
-import { badInput, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { isCardValid, type User } from "../../../domain/people/user.ts";
-import { maxVisits, visitDigits, visitMs } from "../../../domain/people/visit.ts";
-import { hasLevel, offeredPagesFrom } from "../../feature-levels.ts";
+import { maxVisitHours, maxVisits, visitDigits, visitMs } from "../../../domain/people/visit.ts";
+import { hasLevel, longVisitsFrom, offeredPagesFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
@@ -30,12 +30,16 @@ export interface VisitCommands {
       group?: string;
       /** Gives the visit the offered pages and the payer of its group. */
       offered?: boolean;
+      /** How long the visit lasts. The default is one hour. */
+      hours?: number;
       index: string;
       digits: number;
       session: { hash: string; address: string; agent: string };
     };
     answer: User;
   };
+  /** Records where a visitor means to print, so that the cash desk asks for that printer's price. */
+  "choose-visit-printer": { input: { user: UserId; printer: PrinterName }; answer: User };
   /**
    * Turns a visitor's temporary user into a permanent one when the visitor buys a card. The balance is kept,
    * and the card signs that user in. Repeating the command with the same card changes nothing.
@@ -49,19 +53,26 @@ export interface VisitCommands {
 export const visitCommands: CommandTable<VisitCommands> = {
   // Anyone can start a visit at any box, since it gives access to nothing else.
   "begin-visit": { decide: beginVisit, level: 2, ...usualRules.anyBox("none") },
+  "choose-visit-printer": { decide: chooseVisitPrinter, level: 4, ...usualRules.anyBox("none") },
   "sell-card": { decide: sellCard, level: 2, ...usualRules.voter("none") },
 };
 
 type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;
 
+const maxVisitsOfOlderBoxes = 1_000;
+
 function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal {
   const { user: id, login, displayName: name, language, group, index, digits, session } = command;
   const visits = view.get(keys.visitCount) ?? 0;
-  if (visits >= maxVisits) return refuse("visits-full");
+  const mayBeLong = hasLevel(view, longVisitsFrom);
+  if (visits >= (mayBeLong ? maxVisits : maxVisitsOfOlderBoxes)) return refuse("visits-full");
+  const hours = mayBeLong ? (command.hours ?? 1) : 1;
+  if (!(hours >= 1)) return badInput("hours", "positive");
+  if (hours > maxVisitHours) return badInput("hours", "too-big", { n: maxVisitHours });
   if (!isLogin(login)) return badInput("login", "login");
   if (view.get(keys.user(id)) || view.get(keys.login("local", login)))
     return refuse("already-exists", { kind: "user", name: login });
-  const minDigits = visitDigits(visits + 1);
+  const minDigits = visitDigits(visits + 1, hours);
   if (view.get(keys.code(index)) || digits < minDigits) return refuse("code-refused", { digits: minDigits });
   const user = withStorableLanguage(view, {
     id,
@@ -75,7 +86,7 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     closed: false,
     code: index,
     visit: session.hash,
-    endsAt: view.at + visitMs,
+    endsAt: view.at + visitMs(hours),
     ...defined({ groups: group === undefined ? undefined : [group] }),
     ...(command.offered && hasLevel(view, offeredPagesFrom) ? { visitOffered: true } : {}),
   });
@@ -90,8 +101,22 @@ function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal
     seenAt: view.at,
     address: session.address,
     agent: session.agent,
+    ...(hours > 1 ? { lastsMs: visitMs(hours) } : {}),
   });
   view.put(keys.visitCount, visits + 1);
+  return user;
+}
+
+function chooseVisitPrinter(
+  { user: id, printer }: Command<"choose-visit-printer">,
+  view: View,
+): User | Refusal {
+  const before = findOpenUser(view, id);
+  if ("refused" in before) return before;
+  if (before.visit === undefined) return notFound("visit", before.login);
+  if (!view.get(keys.printer(printer))) return notFound("printer", printer);
+  const user = { ...before, visitPrinter: printer };
+  view.put(keys.user(id), user);
   return user;
 }
 
@@ -108,6 +133,7 @@ function sellCard(command: Command<"sell-card">, view: View): User | Refusal {
   const {
     visit,
     visitOffered: _offered,
+    visitPrinter: _printer,
     code,
     endsAt: _end,
     groups: _groups,

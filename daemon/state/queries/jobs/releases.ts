@@ -2,12 +2,14 @@
 import type { Ticket } from "../../../domain/jobs/document.ts";
 import type { JobId, PrinterName, QueueName, UserId } from "../../../domain/ids.ts";
 import { finishAtOnce, type LongWork, mapInSteps } from "../../../domain/long-work.ts";
+import type { Queue } from "../../../domain/printers/printing.ts";
 import { refuse } from "../../../domain/refusal.ts";
 import type { Explanation } from "../../../domain/jobs/release-step.ts";
 import { findStandIns } from "../../alike-printers.ts";
 import type { StateReader } from "../../reader.ts";
 import { type Depth, Rehearsal } from "../../release-explanation.ts";
 import { buildTrialJob, findUsualQueue, type TrialDocument } from "../../trial-job.ts";
+import { listVisitorPrices, type VisitorPrice } from "../../visitor-prices.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
 
 interface PlannedReleases {
@@ -33,6 +35,8 @@ export interface ReleaseQueries {
     input: { jobs: readonly JobId[]; printers: readonly PrinterName[] };
     answer: readonly PrinterName[];
   };
+  /** What a page costs a visitor of this group, which may be empty, at the printers of a queue. */
+  "visitor-prices": { input: { queue: Queue; group: string }; answer: readonly VisitorPrice[] };
   /** Explains the release of a made-up document, now or at the time `at`. */
   "try-release": {
     input: { user: UserId; printer: PrinterName; document: TrialDocument; queue?: QueueName; at?: number };
@@ -58,6 +62,7 @@ export const releaseQueries: QueryTable<ReleaseQueries> = {
       ),
     scope: { whole: "Its jobs are found with a scoped query." },
   },
+  "visitor-prices": { answer: listVisitorPrices, scope: { whole: "Anybody may read these prices." } },
   "try-release": {
     answer: tryRelease,
     scope: {

@@ -5,7 +5,17 @@ import { until } from "../../../e2e/box-process.ts";
 import type { Campus } from "../campus.ts";
 import { dayOf, listPeople } from "../furnish.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
-import { activityOf, busiest, countTo, departmentOf, groupOf, loginOf, queue, sites } from "../size.ts";
+import {
+  activityOf,
+  busiest,
+  countTo,
+  departmentOf,
+  groupOf,
+  loginOf,
+  printerOf,
+  queue,
+  sites,
+} from "../size.ts";
 import { after, putAndDelete } from "./paired.ts";
 import {
   addPerson,
@@ -136,6 +146,10 @@ export const peopleRecipes: Recipes = {
   "POST /me/addresses": signInNewPerson,
   "DELETE /me/addresses/{address}": async ({ person }) => ({
     params: { address: (await person.call("POST /me/addresses", { body: { queue, device: "Laptop" } })).id },
+  }),
+  "PATCH /me/visit": async (campus) => ({
+    caller: (await beginVisit(campus)).caller,
+    body: { printer: printerOf(0) },
   }),
   "POST /me/visit/voucher": async (campus) => {
     const { login, caller } = await beginVisit(campus);

@@ -1,10 +1,11 @@
 // Tests visits (printing without an account): allowed requests, codes, expiry, and rate limits.
+import { maxDigits } from "../../../../daemon/terminals/states-and-timeouts.ts";
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
-import { maxVisits } from "../../../../daemon/domain/people/visit.ts";
+import { maxVisitHours, maxVisits, visitDigits } from "../../../../daemon/domain/people/visit.ts";
 import { closeEndedUsersOnce } from "../../../../daemon/features/people/account-closing.ts";
 import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
@@ -22,7 +23,7 @@ import { hall, operator as by } from "../../state/school.ts";
 
 const minute = 60_000;
 
-async function visitAt({ api }: ServedBox): Promise<Endpoint> {
+async function visitAt({ api }: ServedBox): Promise<Extract<Endpoint, { url: string }>> {
   const url = api.addresses.http;
   const begun = await requestApi({ url }, "POST", "/api/v1/visits", { body: {} });
   assert.equal(begun.status, 200, begun.text);
@@ -39,7 +40,7 @@ test("an anonymous visitor sees only their own jobs, and is signed out and has t
   const url = it.api.addresses.http;
   assert.deepEqual((await requestApi({ url }, "GET", "/api/v1/visits")).json.open, false);
   assert.equal((await requestApi({ url }, "POST", "/api/v1/visits", { body: {} })).json.code, "visits-off");
-  it.box.config.visits = { open: true, queue: "", group: "visitor", offered: false };
+  it.box.config.visits = { open: true, keepHours: 1, queue: "", group: "visitor", offered: false };
   const one = await visitAt(it);
   const other = await visitAt(it);
   const { code, endsAt } = (await requestApi(one, "GET", "/api/v1/me/visit")).json;
@@ -71,7 +72,7 @@ test("an anonymous visitor sees only their own jobs, and is signed out and has t
 
 test("a six-digit code signs a visitor in at a terminal, however many accounts exist", async () => {
   const it = fakeBox();
-  it.config.visits = { open: true, queue: "", group: "", offered: false };
+  it.config.visits = { open: true, keepHours: 1, queue: "", group: "", offered: false };
   it.world.records.set("/q/count/user", { value: 20_000, revision: 1 });
   const visit = await it.deps.visits.begin({ hash: "h", address: "192.0.2.1", agent: "", language: "en" });
   assert.ok(!isRefusal(visit));
@@ -84,7 +85,7 @@ test("a six-digit code signs a visitor in at a terminal, however many accounts e
 
 test("a new anonymous visitor session is refused after 40 from one IP address, or when the overall maximum is reached", async () => {
   const it = fakeBox();
-  it.config.visits = { open: true, queue: "", group: "", offered: false };
+  it.config.visits = { open: true, keepHours: 1, queue: "", group: "", offered: false };
   const begin = (address: string, n: number) =>
     it.deps.visits.begin({ hash: `${address} ${n}`, address, agent: "", language: "fr" });
   for (let n = 0; n < 40; n++) assert.ok(!isRefusal(await begin("192.0.2.1", n)));
@@ -102,7 +103,7 @@ test("a new anonymous visitor session is refused after 40 from one IP address, o
 
 test("an anonymous visitor can turn their leftover credit into a voucher, and a repeated request returns the same voucher", async () => {
   await using it = await startTestApi();
-  it.box.config.visits = { open: true, queue: "", group: "", offered: false };
+  it.box.config.visits = { open: true, keepHours: 1, queue: "", group: "", offered: false };
   const endpoint = await visitAt(it);
   const { code } = (await requestApi(endpoint, "GET", "/api/v1/me/visit")).json;
   const by = { kind: "operator", name: "cli" } as const;
@@ -152,7 +153,7 @@ test("an anonymous visitor can turn their leftover credit into a voucher, and a 
 
 test("a cashier can take a visitor's payment by six-digit code, which reveals no account holder", async () => {
   await using it = await startFurnishedApi();
-  it.box.config.visits = { open: true, queue: "", group: "", offered: false };
+  it.box.config.visits = { open: true, keepHours: 1, queue: "", group: "", offered: false };
   const { code } = (await requestApi(await visitAt(it), "GET", "/api/v1/me/visit")).json;
   await requestApi(it.socket, "PUT", "/api/v1/tills/desk", { body: {} });
   const people = async (search: string) =>
@@ -180,7 +181,7 @@ test("a cashier can take a visitor's payment by six-digit code, which reveals no
 test("an anonymous visitor gets their group's free pages, or prints at the site's expense, only if a setting allows it", async () => {
   await using it = await startFurnishedApi();
   const tryPrinting = async (offered: boolean): Promise<string> => {
-    it.box.config.visits = { open: true, queue: "", group: "visitor", offered };
+    it.box.config.visits = { open: true, keepHours: 1, queue: "", group: "visitor", offered };
     const visit = await visitAt(it);
     const job = it.box.hold("Essay", userOf(it, (await must(visit, "GET /me/visit")).code).id);
     const outcome = it.box.world.execute({
@@ -209,4 +210,102 @@ test("an anonymous visitor gets their group's free pages, or prints at the site'
 
   it.box.world.must({ name: "set-quota", by, quota: { ...quota, limits: { pages: 1 }, span: "day" } });
   assert.equal(await tryPrinting(false), "quota-reached", "a quota that only caps still binds");
+});
+
+const forADay = { open: true, keepHours: 24, queue: "", group: "", offered: false };
+
+test("the guesses of a long visit's whole life are no likelier to hit than those of an hour", () => {
+  for (let hours = 1; hours <= maxVisitHours; hours++)
+    for (const visits of [1, 100, 101, 1_000, 1_001, maxVisits]) {
+      const codes = 10 ** visitDigits(visits, hours);
+      assert.ok(hours * 1_000_000 <= codes, `a given code, in ${hours} h`);
+      assert.ok(hours * visits * 10_000 <= codes, `any of ${visits} codes, in ${hours} h`);
+    }
+  assert.ok(visitDigits(maxVisits, maxVisitHours) <= maxDigits, "a terminal takes the longest code");
+});
+
+test("a visit of a day keeps its browser and its longer code overnight, and ends within the day", async () => {
+  const clock = new ManualClock();
+  await using it = await startFurnishedApi(clock);
+  it.box.config.visits = forADay;
+  const phone = await visitAt(it);
+  const { code, endsAt } = await must(phone, "GET /me/visit");
+  assert.match(code, /^\d{8}$/);
+  assert.equal(Math.round((endsAt - clock.now()) / minute), 24 * 60 - 2);
+  it.box.config.visits = { ...forADay, keepHours: 1 };
+  clock.advance(23 * 60 * minute);
+  it.box.world.now = clock.now();
+  assert.equal((await must(phone, "GET /me/visit")).code, code);
+  clock.advance(59 * minute);
+  assert.equal((await requestApi(phone, "GET", "/api/v1/me/visit")).status, 401);
+});
+
+test("phone, till and release agree on the amount, after each document, choice of printer and payment", async () => {
+  await using it = await startFurnishedApi();
+  it.box.config.visits = forADay;
+  await must(it.socket, "PUT /prices/dear", { mono: 3_000, color: 9_000 });
+  await must(it.socket, "PUT /printers/photo", { uri: "folder:/srv/photo", price: "dear" });
+  await must(it.socket, "PUT /queues/main", { mode: "pull", printers: ["photo", "hall"] });
+  await must(it.socket, "PUT /tills/desk", {});
+  const phone = await visitAt(it);
+  const { code } = await must(phone, "GET /me/visit");
+  const user = userOf(it, code).id;
+  const job = it.box.hold("Divorce", user).id;
+  const readDue = async (): Promise<number> => {
+    const { bill } = await must(phone, "GET /me/visit");
+    const found = await must(
+      it.socket,
+      `GET /tills/desk/people?search=${code.slice(0, 4)}%20${code.slice(4)}`,
+    );
+    assert.deepEqual(found.people[0].visit, bill);
+    assert.doesNotMatch(JSON.stringify(found), /Divorce/);
+    return bill.due;
+  };
+  const second = it.box.hold("Divorce, annex", user).id;
+  assert.equal(await readDue(), 2_000);
+  await must(phone, `DELETE /me/jobs/${second}`);
+  assert.equal(await readDue(), 1_000);
+  const { printer } = await must(phone, "PATCH /me/visit", { printer: "photo" });
+  assert.equal(await readDue(), 6_000);
+  for (const due of [3_000, 0]) {
+    it.box.world.must({
+      name: "top-up",
+      by,
+      id: `paid-${due}` as CommandId,
+      user,
+      amount: money(3_000),
+      reason: "coins",
+    });
+    assert.equal(await readDue(), due);
+  }
+  it.box.world.must({ name: "reserve", by, job, printer, shown: money(6_000), settler: it.box.deps.box });
+});
+
+test("the prices shown before any document are those of the visitors' group, and none while visits are off", async () => {
+  await using it = await startFurnishedApi();
+  const readPrices = async () => (await must({ url: it.api.addresses.http }, "GET /visits")).prices;
+  assert.deepEqual(await readPrices(), []);
+  it.box.config.visits = { ...forADay, group: "visitor" };
+  await must(it.socket, "PUT /prices/default", { mono: 500, color: 2_000, groups: { visitor: 2_000 } });
+  assert.deepEqual((await readPrices())[0], {
+    size: "a4",
+    mono: { least: 1_000, most: 1_000 },
+    color: { least: 4_000, most: 4_000 },
+  });
+});
+
+test("one long visit cannot fill the room that all visitors share", async () => {
+  await using it = await startFurnishedApi();
+  it.box.config.visits = forADay;
+  it.box.config.spool = { ...it.box.config.spool, maxBytesPerPerson: 16 * 5_000 };
+  const phone = await visitAt(it);
+  const send = () =>
+    fetch(new URL("/api/v1/me/documents?title=Essay", it.api.addresses.http), {
+      method: "POST",
+      headers: { ...phone.headers, "content-type": "application/pdf" },
+      body: "%PDF-",
+    });
+  assert.match(await (await send()).text(), /Essay/);
+  assert.match(await (await send()).text(), /spool-quota-reached/);
+  assert.equal((await must(phone, "GET /me/jobs")).jobs.length, 1);
 });

@@ -300,3 +300,30 @@ test("a job scheduled for the weekend is kept a week longer, and its owner is wa
     [0, 0, 0, 1, 0],
   );
 });
+
+test("a visitor's job outlasts the hold time, and ends with its visit even if nobody closes that", async (t) => {
+  const clock = new ManualClock();
+  const job = buildSpoolJob({ createdAt: clock.now() });
+  const acts: string[] = [];
+  const retention = createRetention({
+    spool: await openSpool(t, await createTempDirectory(t)),
+    holds: await holdTimes(t, clock),
+    clock,
+    log: discardingLog,
+    holdMs: () => 4 * hour,
+    visitEndOf: () => job.createdAt + 24 * hour,
+    keepPrintedMs: () => 0,
+    jobs: () => [job],
+    needed: () => true,
+    cancel: async () => acts.push("canceled"),
+    warn: async () => acts.push("warned"),
+  });
+  for (const hours of [0, 3.5, 20.5]) {
+    clock.advance(hours * hour);
+    await retention.sweep();
+  }
+  assert.deepEqual(acts, []);
+  clock.advance(61_000);
+  await retention.sweep();
+  assert.deepEqual(acts, ["canceled"]);
+});

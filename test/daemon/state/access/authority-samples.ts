@@ -122,6 +122,7 @@ export const samples: { readonly [N in CommandName]: readonly [AllowedBy, AllCom
       session: { hash: "s", address: "", agent: "" },
     },
   ],
+  "choose-visit-printer": ["the box", { ...person, printer: hall }],
   "sell-card": ["nobody there", { ...person, login: "card-1", displayName: "Card", index: "k" }],
   "set-print-room": ["an administrator", { room: { open: true, papers: [], bindings: [] } }],
   "set-scanning": ["an administrator", { scanning: { scanners: [], to: "portal", mailBytes: 1 } }],

@@ -1,0 +1,49 @@
+// Adds up what several jobs of one person cost at one printer, and what that person's credit lacks for them.
+import { defined } from "../defined.ts";
+import type { Offer } from "../limits/offer.ts";
+import { joinOffers } from "../limits/offered-pages.ts";
+import { type Money, money } from "../money/money.ts";
+import type { Refusal } from "../refusal.ts";
+import { sumBy } from "../sum.ts";
+import type { Job } from "./job.ts";
+import type { Quote } from "./price.ts";
+import { certainRefusalOf, type Explanation, missingCreditOf } from "./release-step.ts";
+
+interface PricedJob {
+  readonly job: Job;
+  readonly quote: Quote;
+  readonly refusal: Refusal | undefined;
+  readonly credit: Money | undefined;
+}
+
+/** Whether a job prints, at least once its owner has added credit. */
+export const isPayable = ({ refusal, credit }: PricedJob): boolean =>
+  !refusal || (missingCreditOf(refusal) !== undefined && credit !== undefined);
+
+export const sumPrices = (jobs: readonly PricedJob[]): Money =>
+  money(sumBy(jobs, ({ quote }) => quote.total));
+
+export function sumPrintable(jobs: readonly PricedJob[]) {
+  // The first job that lacks credit uses up all there is, so the later ones lack their whole price.
+  const first = jobs.findIndex(({ refusal }) => refusal);
+  const later = sumPrices(jobs.slice(first + 1).filter(({ quote }) => !quote.purse));
+  const short = missingCreditOf(jobs[first]?.refusal);
+  const covered = jobs.flatMap(({ job, refusal }) => (refusal ? [] : job.id));
+  const offer = jobs.reduce<Offer | undefined>((sum, { quote }) => joinOffers(sum, quote.offered), undefined);
+  return {
+    total: sumPrices(jobs),
+    ...defined({ offer }),
+    ...(short === undefined ? {} : { missing: short + later, covered }),
+  };
+}
+
+/** Pairs each job with the first of its explanations. Leaves out the jobs that have no price. */
+export const listPricedJobs = (
+  jobs: readonly Job[],
+  explanations: readonly (readonly Explanation[])[],
+): PricedJob[] =>
+  explanations.flatMap(([explanation], n) => {
+    if (!explanation?.quote) return [];
+    const { quote, credit } = explanation;
+    return [{ job: jobs[n] as Job, quote, credit, refusal: certainRefusalOf(explanation) }];
+  });

@@ -1,0 +1,119 @@
+// What a visitor has to pay. The visitor's page and the cash desk both show this bill, and it comes from the
+// same trial of the releases as a terminal's prices.
+import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
+import type { PrinterName } from "../../domain/ids.ts";
+import type { Ticket } from "../../domain/jobs/document.ts";
+import { isHeld, type Job } from "../../domain/jobs/job.ts";
+import { isPayable, listPricedJobs, sumPrintable } from "../../domain/jobs/joint-price.ts";
+import type { User } from "../../domain/people/user.ts";
+import { sumBy } from "../../domain/sum.ts";
+import type { Language } from "../../words/index.ts";
+import { refusalSentence } from "../../words/refusal-sentence.ts";
+import type { VisitBill, VisitDocumentView } from "./routes/visits.ts";
+
+/**
+ * Returns the bill at the printer that the visitor chose. Without a choice it is at the cheapest of the printers
+ * that print the most documents as they were sent. Documents that would be refused even if paid are left out.
+ */
+export function computeVisitBill(core: Core, visitor: User): VisitBill {
+  const { accounting } = core;
+  const jobs = listHeldJobs(core, visitor);
+  const printers = [
+    ...new Set(jobs.flatMap(({ queue }) => accounting.query({ name: "queue", queue })?.printers ?? [])),
+  ];
+  const standIns = accounting.query({ name: "stand-in-printers", jobs: jobs.map(({ id }) => id), printers });
+  const sumsAt = new Map(
+    [...new Set(standIns)].map((printer) => [printer, sumAtPrinter(core, jobs, printer)]),
+  );
+  const places = printers
+    .flatMap((printer, n) => {
+      const sums = sumsAt.get(standIns[n] as PrinterName);
+      return sums ? [{ printer, ...sums }] : [];
+    })
+    .sort(
+      (a, b) =>
+        b.documents - a.documents ||
+        b.colorPages - a.colorPages ||
+        a.resized - b.resized ||
+        a.total - b.total,
+    );
+  const chosen = places.find(({ printer }) => printer === visitor.visitPrinter) ?? places[0];
+  if (!chosen) return { documents: 0, pages: 0, total: 0, due: 0, leftOut: jobs.length, printers: [] };
+  const { printer, documents, pages, colorPages, total, due } = chosen;
+  const alike = places.filter(
+    (each) => each.documents === documents && each.colorPages === colorPages && each.total === total,
+  );
+  return {
+    documents,
+    pages,
+    total,
+    due,
+    leftOut: jobs.length - documents,
+    printer,
+    printers: alike.map((each) => each.printer),
+  };
+}
+
+/** Lists what each document costs at a printer as it is, and with each of the choices on the visitor's page. */
+export function priceVisitDocuments(
+  core: Core,
+  visitor: User,
+  printer: PrinterName,
+  language: Language,
+): VisitDocumentView[] {
+  const jobs = listHeldJobs(core, visitor);
+  const priced = priceJobs(core, jobs, printer);
+  return priced.map((each) => {
+    const { job, quote, refusal } = each;
+    const priceWith = (change: Partial<Ticket>) => {
+      const changed = { ...job, ticket: { ...job.ticket, ...change } };
+      const found = priceJobs(core, [...jobs.slice(0, jobs.indexOf(job)), changed], printer).at(-1);
+      return found?.job === changed ? found.quote : undefined;
+    };
+    const inColor = priceWith({ color: "auto" });
+    return {
+      id: job.id,
+      price: quote.total,
+      colorPages: quote.impressionsColor,
+      ...defined({
+        refused:
+          refusal && !isPayable(each)
+            ? refusalSentence(language, refusal, core.currency, core.zone)
+            : undefined,
+        inBlack: priceWith({ color: "monochrome" })?.total,
+        inColor: inColor?.impressionsColor ? inColor.total : undefined,
+        sheetsOneSided: priceWith({ sides: "one-sided" })?.sheets,
+        sheetsTwoSided: priceWith({ sides: "two-sided-long-edge" })?.sheets,
+      }),
+    };
+  });
+}
+
+/** Jobs print in the order in which they were sent. */
+const listHeldJobs = ({ accounting }: Core, { id }: User): Job[] =>
+  accounting
+    .query({ name: "jobs", user: id })
+    .filter(isHeld)
+    .sort((a, b) => (a.id < b.id ? -1 : 1));
+
+function priceJobs({ accounting }: Core, jobs: readonly Job[], printer: PrinterName) {
+  const planned = jobs.map(({ id, ticket }) => ({ job: id, ticket, printers: [printer] }));
+  return listPricedJobs(
+    jobs,
+    accounting.query({ name: "explain-releases", jobs: planned, depth: "verdict" }),
+  );
+}
+
+function sumAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName) {
+  const payable = priceJobs(core, jobs, printer).filter(isPayable);
+  const { total, missing = 0 } = sumPrintable(payable);
+  return {
+    documents: payable.length,
+    pages: sumBy(payable, ({ quote }) => quote.impressions),
+    colorPages: sumBy(payable, ({ quote }) => quote.impressionsColor),
+    resized: payable.filter(({ quote }) => quote.resized).length,
+    total,
+    due: missing,
+  };
+}
