@@ -33,6 +33,8 @@ export function createPatronPins(
     barcodeOf,
     async check(user, barcode, pin) {
       const isRemembered = await passwords.isRemembered(user, pin);
+      // A word and a password are a mistyped login of the staff, whose password must stay in the box.
+      if (!user && !/\d/.test(barcode) && /\D/.test(pin)) return undefined;
       const verdict = await library.check({ barcode, pin, isRemembered });
       if (verdict === "away") {
         if (!user || !passwords.hasRecent(user, config.library.graceHours * hourMs))

@@ -124,6 +124,12 @@ test("an empty PIN, a bar or a line's end is never sent, and wrong tries lock th
   assert.deepEqual(server.requests, []);
 });
 
+test("the password of a mistyped staff login is not sent to the library system", async (t) => {
+  const { enter, server } = await setUp(t);
+  assert.equal(await enter("admn", "a long password"), "sign-in-failed");
+  assert.deepEqual(server.requests, []);
+});
+
 test("a system that begins to call any PIN right lets no stranger in", async (t) => {
   const { enter, zoe } = await setUp(t);
   await enter();
