@@ -61,6 +61,15 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
     ({ name, state }) =>
       screen.others?.some((other) => other === name) && state !== "stopped" && state !== "unreachable",
   );
+  const [nearest, ...further] = others.map(({ name }) => (
+    <Tile
+      key={name}
+      act={{ on: "printer", printer: name }}
+      lead={<Mark isRound />}
+      label={say("kiosk.finish.at", { printer: printerName(name) })}
+      note={<PrinterStatus name={name} />}
+    />
+  ));
   return (
     <div className={tiles.body}>
       <div className={tiles.beside} data-trouble>
@@ -73,15 +82,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
               say("screen.releasing.pages", { out: count(impressions), n: expected })}
           </p>
           <Tiles>
-            {others.map(({ name }) => (
-              <Tile
-                key={name}
-                act={{ on: "printer", printer: name }}
-                lead={<Mark isRound />}
-                label={say("kiosk.finish.at", { printer: printerName(name) })}
-                note={<PrinterStatus name={name} />}
-              />
-            ))}
+            {nearest}
             {resumable && !mayStop && (hasKeypad || others.length === 0) && (
               <Tile act="3" lead={<Mark isRound />} label={say("rest.finish")} />
             )}
@@ -95,6 +96,7 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
               label={say("kiosk.finish.here")}
               note={say("kiosk.finish.here.hint")}
             />
+            {further}
           </Tiles>
           <p className={css.text}>{say(keeps ? "pad.stopped.keeps" : "kiosk.stopped.leave")}</p>
         </div>
