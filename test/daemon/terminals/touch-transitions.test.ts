@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
-import { terminalName } from "../../../daemon/http/schemas/shapes.ts";
 import { inactivityMs } from "../../../daemon/terminals/states-and-timeouts.ts";
 import { createTerminal } from "../../../daemon/terminals/terminal.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
+import { terminalName } from "./service-entries.ts";
 
 /** Signs in a user who has two documents, at a terminal with three printers. The last refuses the poster. */
 async function signIn(t: TestContext) {
