@@ -58,7 +58,6 @@ const order = z
     total: moneyOut,
     missing: optionalMoney,
     repriced: z.boolean(),
-    at: z.array(z.string()),
     printers: z.array(
       z.object({ printer: z.string(), price: optionalMoney, refusal: refusal.exactOptional() }),
     ),
@@ -132,6 +131,7 @@ const coins = z.object({ amount: moneyOut, returnable: z.boolean() });
 const copied = z.object({ pages: z.int(), amount: moneyOut, offered: optionalFlag });
 const person = {
   person: z.string(),
+  at: z.array(z.string()).exactOptional(),
   credit: optionalMoney,
   debt: optionalMoney,
   coins: coins.exactOptional(),
