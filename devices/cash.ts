@@ -44,6 +44,8 @@ export interface CashControls {
   admit(open: boolean): Promise<void>;
   /** Whether a coin acceptor or a note validator is working. */
   readonly takesMoney: boolean;
+  /** The values of the coins and notes that are accepted, if the device tells them. */
+  readonly values?: readonly number[];
   /** Hoppers that answer, each with coins of one value. */
   readonly hoppers: readonly Hopper[];
   /** The fault of one of the cash devices that share the bus, if any. The other devices keep working. */

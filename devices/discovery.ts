@@ -80,7 +80,7 @@ export interface PlacedDevice extends PlannedDevice {
 }
 
 /**
- * Lists the plugged-in devices of one connection type that could be a card reader or a keypad, and that match
+ * Lists the plugged-in devices of one connection type that could belong to a terminal, and that match
  * no device in the settings.
  */
 export function findUnusedDevices(
@@ -103,17 +103,25 @@ export function findUnusedDevices(
         fits.some((fit) => fit.vendorId === candidate.vendorId && fit.productId === candidate.productId),
       );
       const driver =
-        knownDriver ??
-        (candidate.keyboard === false
-          ? undefined
-          : drivers.find(({ kind }) => kind === guessKind(candidate.name)));
+        knownDriver ?? (candidate.keyboard === false ? undefined : guessDriver(drivers, candidate.name));
+      // Cheap serial adapters have no serial number, so only their sockets tell two of them apart.
+      const hasTwin = found.some((other) => other !== candidate && matchesLocation(other, candidate, []));
+      const port = hasTwin && candidate.socket !== undefined ? { port: candidate.socket } : {};
       return driver
-        ? [{ driver, found: candidate, known: knownDriver !== undefined, could: knownDriver ? [] : drivers }]
+        ? [
+            {
+              driver,
+              found: candidate,
+              known: knownDriver !== undefined,
+              could: knownDriver ? [] : drivers,
+              ...port,
+            },
+          ]
         : [];
     });
   // A device with several interfaces is listed only once.
-  const identityOf = ({ found: { vendorId, productId, serialNumber } }: UnusedDevice): string =>
-    [vendorId, productId, serialNumber].join();
+  const identityOf = ({ found: { vendorId, productId, serialNumber }, port }: UnusedDevice): string =>
+    [vendorId, productId, serialNumber, port].join();
   return free.filter(
     (candidate, place) => free.findIndex((other) => identityOf(other) === identityOf(candidate)) === place,
   );
@@ -171,9 +179,13 @@ export function findUnusedPcscReaders(
     });
 }
 
-/**
- * Words that makers use in the names of number pads. Any other input device is taken for a reader, because
- * most readers call themselves a keyboard.
- */
-const padNames = /key ?pad|num(eric|ber)? ?(key)?pad|pinpad/i;
-const guessKind = (name = ""): "reader" | "keypad" => (padNames.test(name) ? "keypad" : "reader");
+/** Words that makers use in the names of number pads and of payment devices' adapters. */
+const namesOfKinds: Partial<Record<Driver["kind"], RegExp>> = {
+  keypad: /key ?pad|num(eric|ber)? ?(key)?pad|pinpad/i,
+  cash: /cctalk|\bcoin/i,
+  "card-terminal": /qibixx|\bmdb/i,
+};
+
+/** Any other device is taken for a reader, because most readers call themselves a keyboard. */
+const guessDriver = (drivers: readonly Driver[], name = ""): Driver | undefined =>
+  drivers.find(({ kind }) => namesOfKinds[kind]?.test(name)) ?? drivers.find(({ kind }) => kind === "reader");

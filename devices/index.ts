@@ -10,11 +10,13 @@ export type {
   VendingOutcome,
   VendingReports,
 } from "./cashless.ts";
+export type { UnusedDevice } from "./discovery.ts";
 export type { DispenserControls, DispenserReports } from "./dispenser.ts";
 export type { DeviceCondition, DeviceKind, DeviceSettings, Timers } from "./driver-interface.ts";
 export type { DropReason } from "./drop-reason.ts";
 export type { DeviceFault, DeviceFaultCode } from "./faults.ts";
 export type { PadKey } from "./pad-key.ts";
+export type { CoinLine } from "./payments/cctalk/survey.ts";
 export { isPaymentFault, paymentFaultCodes } from "./payments/faults.ts";
 export { type NamedDevice, type Plan, type PlanProblem, planDevices } from "./plan.ts";
 export { listDrivers } from "./registry.ts";

@@ -1,5 +1,6 @@
 // Runs all devices of a box: opens the configured ones, keeps them open, and reports their input and their
 // conditions.
+import { type CoinLine, surveyCoinLine } from "./payments/cctalk/survey.ts";
 import { BlockList } from "node:net";
 import { type CardRules, parseCardNumber } from "./card-number.ts";
 import type { CashReports } from "./cash.ts";
@@ -85,6 +86,8 @@ export interface Devices {
    * this machine are skipped.
    */
   unused(): Promise<readonly UnusedDevice[]>;
+  /** Asks which coin devices are on the serial line of an unused device. Throws DeviceFault. */
+  surveyCoinLine(unused: UnusedDevice): Promise<CoinLine | undefined>;
   close(): Promise<void>;
 }
 
@@ -171,6 +174,13 @@ export function startDevices({
         ? supervised.get(device)?.hand
         : undefined,
     unused: () => findUnused(transports, plan),
+    surveyCoinLine: async ({ found: { path } }) => {
+      const serial = await transports.serial();
+      return surveyCoinLine(
+        { open: (settings, onData) => serial.open(path, settings, onData, () => undefined) },
+        timers,
+      );
+    },
     close: async () => {
       const closing = [...supervised.values()].map((device) => device.close());
       // Close PC/SC before waiting, because a device that is being searched for may be blocked on a hung

@@ -44,7 +44,13 @@ import { auditCommand, monthCommand, reportCommand } from "../features/reports/c
 import { scanCommands } from "../features/scans/cli.ts";
 import { establishmentCommand, settingsCommand } from "../features/settings/cli.ts";
 import { signInCommands } from "../features/sign-in/cli.ts";
-import { displayCommand, readerCommands, simCommands, terminalCommands } from "../features/terminals/cli.ts";
+import {
+  deviceCommands,
+  displayCommand,
+  readerCommands,
+  simCommands,
+  terminalCommands,
+} from "../features/terminals/cli.ts";
 import { tillCommands } from "../features/tills/cli.ts";
 import { stickCommand, updateCommand } from "../features/updates/cli.ts";
 import { voucherCommands } from "../features/vouchers/cli.ts";
@@ -119,6 +125,7 @@ const commands = [
   copierCommands,
   meterCommands,
   readerCommands,
+  deviceCommands,
   leaseCommands,
   scanCommands,
   displayCommand,

@@ -71,6 +71,12 @@ export type RefusalCode =
   | "code-wrong" // wrong second-factor code
   | "code-refused" // the sign-in code is too short or taken (not revealed which); use `digits` digits
   | "coin-refused" // the coin slot is closed or does not accept this coin
+  | "coin-line-silent" // no coin acceptor or bill validator answers on the chosen port
+  | "coin-trial-needs-person" // a box without a vote has no visit to credit a trial coin to
+  | "coins-not-ready"
+  | "device-kind-taken" // a terminal has one payment device of each kind
+  | "port-not-found" // the port is not among the unused ones that the box finds
+  | "terminal-in-use"
   | "command-conflict" // the command id was already used with different content
   | "credit-left" // the user to be erased still has a `balance`
   | "currency-fixed" // the currency cannot change once money has moved

@@ -1,6 +1,6 @@
 // Device paths: which names are stable, what a stable name currently resolves to, and whether we may open it.
 import { constants } from "node:fs";
-import { access, realpath, stat } from "node:fs/promises";
+import { access, readdir, realpath, stat } from "node:fs/promises";
 import { DeviceFault, toDeviceFault } from "../faults.ts";
 
 /**
@@ -21,6 +21,17 @@ export const stableNamesFolder = (port: string): string | undefined => {
 /** Resolves a stable name to the device's current path. Throws DeviceFault "absent". */
 export const resolveDevicePath = (port: string): Promise<string> =>
   realpath(port).catch((cause: unknown) => Promise.reject(toAccessFault(port, cause)));
+
+/** Maps the current path of each serial adapter to the lasting name of its USB socket. */
+export async function listSerialSockets(): Promise<ReadonlyMap<string, string>> {
+  const folder = "/dev/serial/by-path";
+  const sockets = new Map<string, string>();
+  for (const name of await readdir(folder).catch(() => [])) {
+    const path = await realpath(`${folder}/${name}`).catch(() => undefined);
+    if (path !== undefined && !sockets.has(path)) sockets.set(path, `${folder}/${name}`);
+  }
+  return sockets;
+}
 
 /**
  * Checks that a path may be read and written before a library opens it, because the libraries' errors have no

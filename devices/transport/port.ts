@@ -6,6 +6,8 @@ export interface FoundPort {
   readonly vendorId?: number;
   readonly productId?: number;
   readonly serialNumber?: string;
+  /** A lasting path that names the USB socket of a serial adapter. */
+  readonly socket?: string;
   /** The product name that its maker gave it. */
   readonly name?: string;
 }

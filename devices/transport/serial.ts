@@ -5,7 +5,7 @@ import type * as serialport from "serialport";
 import type { SerialLine, SerialSettings, Timers } from "../driver-interface.ts";
 import { DeviceFault } from "../faults.ts";
 import type { FoundPort } from "./port.ts";
-import { checkDeviceAccess, deviceIdentityOf } from "./port-path.ts";
+import { checkDeviceAccess, deviceIdentityOf, listSerialSockets } from "./port-path.ts";
 
 export interface Serial {
   /** Lists USB serial adapters and readers. Throws DeviceFault library-missing if udev is not installed. */
@@ -49,6 +49,7 @@ async function listPorts({ SerialPort }: Library): Promise<readonly FoundPort[]>
       throw new DeviceFault("library-missing", "udevadm", { debianPackage: "udev", cause });
     throw cause;
   });
+  const sockets = await listSerialSockets();
   return ports.flatMap(({ path, vendorId, productId, serialNumber, pnpId }) => {
     const ids = {
       vendorId: Number.parseInt(vendorId ?? "", 16),
@@ -56,10 +57,12 @@ async function listPorts({ SerialPort }: Library): Promise<readonly FoundPort[]>
     };
     if (Number.isNaN(ids.vendorId) || Number.isNaN(ids.productId)) return [];
     const name = toReadableName(pnpId, serialNumber);
+    const socket = sockets.get(path);
     return [
       {
         path,
         ...ids,
+        ...(socket === undefined ? {} : { socket }),
         ...(serialNumber === undefined ? {} : { serialNumber }),
         ...(name === "" ? {} : { name }),
       },

@@ -4,8 +4,9 @@ import { mkdtemp, realpath, rm, symlink, unlink, writeFile } from "node:fs/promi
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { chooseDevice } from "../../devices/discovery.ts";
+import { chooseDevice, findUnusedDevices } from "../../devices/discovery.ts";
 import { DeviceFault } from "../../devices/faults.ts";
+import { listDrivers } from "../../devices/registry.ts";
 import { checkDeviceAccess, deviceIdentityOf, resolveDevicePath } from "../../devices/transport/port-path.ts";
 import { hidSettings, watchDevices } from "./device-fixture.ts";
 
@@ -102,4 +103,17 @@ test("USB card readers and number pads that are plugged in but not configured ar
   any.bus.plug("/dev/hidraw0", { serialNumber: "Z" });
   assert.deepEqual(await any.devices.unused(), [], "the setting's own driver finds it by itself");
   await any.devices.close();
+});
+
+test("two serial adapters without serial numbers are offered by their sockets, as the kind that their name suggests", () => {
+  const drivers = listDrivers({ simulated: false }).filter(({ over }) => over === "serial");
+  const found = ["left", "right"].map((socket) => ({
+    path: `tty-${socket}`,
+    socket,
+    vendorId: 1,
+    productId: 2,
+    name: "USB ccTalk",
+  }));
+  const offered = findUnusedDevices(found, drivers, []).map(({ driver, port }) => `${driver.kind} ${port}`);
+  assert.deepEqual(offered, ["cash left", "cash right"]);
 });

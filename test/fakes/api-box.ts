@@ -64,7 +64,7 @@ import type { BoxParts } from "./api-parts.ts";
 import { createFakePrinters, type FakeCondition } from "./api-printers.ts";
 import { noScans } from "./api-scans.ts";
 import { settingsWithoutFile } from "./api-settings.ts";
-import { createFakeTerminals } from "./api-terminals.ts";
+import { createFakeTerminals, noPaymentDevices } from "./api-terminals.ts";
 import { noCertificates } from "./certificates.ts";
 import { createSteppingClock } from "./clock.ts";
 import { testHttpClient } from "./http-client.ts";
@@ -423,6 +423,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
       }
       return reserved;
     },
+    paymentDevices: noPaymentDevices,
     printers: createFakePrinters(fake, moved, accounting, clock),
     ...stubSiteServices(clock),
     terminals: createFakeTerminals(fake.typed, accounting),

@@ -1,6 +1,7 @@
 // Fake terminals for API tests. Each one displays and records the key presses that it receives.
 import type { Accounting } from "../../daemon/accounting.ts";
 import { refuse } from "../../daemon/domain/refusal.ts";
+import type { TerminalsService } from "../../daemon/features/terminals/service.ts";
 import type { Terminals } from "../../daemon/features/terminals/terminal-access.ts";
 
 export function createFakeTerminals(typed: string[], accounting: Pick<Accounting, "query">): Terminals {
@@ -21,6 +22,7 @@ export function createFakeTerminals(typed: string[], accounting: Pick<Accounting
 
   return {
     unused: async () => [],
+    surveyCoinLine: async () => undefined,
     screen: (terminal) => (known(terminal) ? screen() : undefined),
     view: (terminal) =>
       known(terminal) ? { state: "idle", terminal, printers: ["hall"], typed: [...typed] } : undefined,
@@ -48,3 +50,9 @@ export function createFakeTerminals(typed: string[], accounting: Pick<Accounting
     keys: async (terminal, keys) => (known(terminal) ? type(keys) : gone(terminal)),
   };
 }
+
+export const noPaymentDevices: TerminalsService["paymentDevices"] = {
+  addTill: async () => undefined,
+  coinAcceptorAt: () => undefined,
+  tryCoin: async () => refuse("coins-not-ready"),
+};

@@ -2,6 +2,7 @@
 // port. The device models and their sources are in `cctalk/`.
 import { open } from "node:fs/promises";
 import { systemClock } from "../../daemon/runtime/clock.ts";
+import { createSerialQueue } from "../../daemon/runtime/serial-queue.ts";
 import { plugInCable } from "./pseudo-terminals.ts";
 import { type AcceptorProfile, acceptors, BillValidator, CoinAcceptor, nv11 } from "./cctalk/acceptors.ts";
 import { CoinHopper, type HopperProfile, hoppers } from "./cctalk/hoppers.ts";
@@ -63,8 +64,10 @@ export async function plugInDevice(
   const ears = await open(cable.far, "r");
   const mouth = await open(cable.far, "w");
   const bytes = ears.createReadStream({ autoClose: false });
+  // Writes that overlap run on several threads, and may overtake each other. No cable reorders bytes.
+  const inTurn = createSerialQueue();
   bytes.on("data", (received) =>
-    receive(received as Buffer, (answer) => void mouth.write(answer).catch(() => undefined)),
+    receive(received as Buffer, (answer) => void inTurn(() => mouth.write(answer)).catch(() => undefined)),
   );
   bytes.on("error", () => undefined);
   return {

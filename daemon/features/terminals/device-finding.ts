@@ -2,6 +2,7 @@
 import { isPaymentFault } from "../../../devices/index.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";
+import type { PaymentKind } from "./routes/payment-options.ts";
 import type { DeviceCondition } from "./terminal-access.ts";
 
 export const deviceFacts = ({ name, problem, state, debianPackage = "" }: DeviceCondition) => ({
@@ -13,6 +14,15 @@ export const deviceFacts = ({ name, problem, state, debianPackage = "" }: Device
 /** Describes a device's condition with the sentence that `quoin doctor` uses. */
 export const describeDeviceCondition = (device: DeviceCondition, language: Language): string =>
   fill(language, `doctor.${deviceFindingCode(device)}` as Key, deviceFacts(device));
+
+/** Describes a payment device's fault and its remedy. The device is called by its kind. */
+export function describePaymentFault(device: DeviceCondition, kind: PaymentKind, language: Language): string {
+  if (device.state === "absent")
+    return fill(language, device.fault ? "payment-device.absent" : "payment-device.starting", {});
+  const facts = { ...deviceFacts(device), name: fill(language, `payment-device.kind.${kind}`, {}) };
+  const key = `doctor.${deviceFindingCode(device)}`;
+  return [key, `${key}.remedy`].map((each) => fill(language, each as Key, facts)).join(" ");
+}
 
 export function deviceFindingCode({ state, fault, debianPackage }: DeviceCondition): string {
   if (state === "absent") return "device-absent";

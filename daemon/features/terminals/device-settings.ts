@@ -13,6 +13,7 @@ import type { Language } from "../../words/index.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import type { readerRoutes } from "./routes/readers.ts";
 import type { TerminalsContext } from "./service.ts";
+import type { PluggedInDevice } from "./terminal-access.ts";
 
 /** A terminal and its devices as written in the `terminals` setting. */
 interface TerminalSetting {
@@ -21,10 +22,11 @@ interface TerminalSetting {
   readonly devices?: readonly DeviceSetting[];
 }
 
-interface DeviceSetting {
+export interface DeviceSetting {
   readonly driver: string;
   readonly profile?: string;
   readonly address?: string;
+  readonly options?: Readonly<Record<string, unknown>>;
 }
 
 export function readTerminalSettings({ settings }: Core): readonly TerminalSetting[] {
@@ -32,7 +34,7 @@ export function readTerminalSettings({ settings }: Core): readonly TerminalSetti
   return Array.isArray(written) ? written : [];
 }
 
-interface DeviceChange {
+export interface DeviceChange {
   readonly terminal: TerminalName;
   readonly by: string;
   readonly language: Language;
@@ -46,6 +48,10 @@ export const addTerminalDevice = (
 ): Promise<{ readonly done: true } | Refusal> =>
   changeDevices(core, request, (devices) => [...devices, device]);
 
+/** A site's administrator reaches only the devices of their own terminals, at their own boxes. */
+export const checkOwnTerminal = (core: Core, name: TerminalName): Refusal | undefined =>
+  core.scope?.includesBox(core.box) === false ? refuseAsShared() : checkOwn(core, { kind: "terminal", name });
+
 async function changeDevices(
   core: Core,
   { terminal: name, by, language }: DeviceChange,
@@ -53,10 +59,7 @@ async function changeDevices(
 ): Promise<{ readonly done: true } | Refusal> {
   const terminal = core.accounting.query({ name: "terminal", terminal: name });
   if (!terminal) return refuseUnknownTerminal(name);
-  const shared =
-    core.scope?.includesBox(core.box) === false
-      ? refuseAsShared()
-      : checkOwn(core, { kind: "terminal", name });
+  const shared = checkOwnTerminal(core, name);
   if (shared) return shared;
   const terminalSettings = readTerminalSettings(core);
   const own = terminalSettings.find((each) => each.name === name) ?? { name, printers: terminal.printers };
@@ -80,7 +83,7 @@ export function changeDevice(
   );
 }
 
-type NewDevice = Call<(typeof readerRoutes)["POST /api/v1/terminals/{terminal}/devices"]>["body"];
+export type NewDevice = Call<(typeof readerRoutes)["POST /api/v1/terminals/{terminal}/devices"]>["body"];
 
 /** Adds a device that a caller of the API describes. One with only an address is a reader on the network. */
 export async function addRequestedDevice(
@@ -90,9 +93,10 @@ export async function addRequestedDevice(
 ): Promise<{ readonly done: true } | Refusal> {
   const driver = device.driver ?? (device.address === undefined ? undefined : "network-line");
   if (driver === undefined) return refuse("bad-input", { field: "driver" });
-  // Accept a `port` only for PC/SC card readers. Any other driver treats the port as a file path, so the
+  // Except for PC/SC card readers, a `port` is a file path. Accept only one that the box has found, or the
   // request could make the box open a file of the caller's choice.
-  if (device.port !== undefined && driver !== "pcsc") return refuse("bad-input", { field: "port" });
+  if (device.port !== undefined && driver !== "pcsc" && !(await findUnused(core, device)))
+    return refuse("bad-input", { field: "port" });
   if (core.scope && !(await isUnused(core, { ...device, driver }))) return refuseAsShared();
   return addTerminalDevice(core, request, { ...defined(device), driver });
 }
@@ -103,7 +107,15 @@ async function isUnused(core: TerminalsContext, device: NewDevice): Promise<bool
     const used = readTerminalSettings(core).flatMap(({ devices = [] }) => devices);
     return device.driver === "network-line" && !used.some(({ address }) => address === device.address);
   }
-  return (await core.terminals.unused()).some(
+  return (await findUnused(core, device)) !== undefined;
+}
+
+/** Finds the unused, plugged-in device that a request names, if it may fit the request's driver. */
+export async function findUnused(
+  core: TerminalsContext,
+  device: NewDevice,
+): Promise<PluggedInDevice | undefined> {
+  return (await core.terminals.unused()).find(
     (found) =>
       [found, ...(found.could ?? [])].some(({ driver }) => driver === device.driver) &&
       (["vendorId", "productId", "serialNumber", "port"] as const).every(

@@ -1,6 +1,7 @@
 // Connects card readers, keypads and payment devices to the box's terminals. Card reads and key presses go to
 // the terminal's session. Each device's condition goes to the status page. Commands for simulated devices go
 // through those devices' drivers.
+import { isDeepStrictEqual } from "node:util";
 import type { Touch } from "../../terminals/touch.ts";
 import { type Config, readEnvironment } from "../../../config/index.ts";
 import {
@@ -12,6 +13,7 @@ import {
   findCardFormProblem,
   findCardForms,
   startDevices,
+  type UnusedDevice,
 } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { Core } from "../../core.ts";
@@ -26,7 +28,7 @@ import { toTerminalKey } from "../../terminals/terminal.ts";
 import type { PaymentDevices } from "../tills/index.ts";
 import { writePickedKeyboards } from "./picked-keyboards.ts";
 import type { RunningTerminals } from "./running-terminals.ts";
-import type { DeviceCondition, TerminalDevice, Terminals } from "./terminal-access.ts";
+import type { DeviceCondition, PluggedInDevice, TerminalDevice, Terminals } from "./terminal-access.ts";
 import { followLines } from "./terminal-displays.ts";
 
 /**
@@ -43,7 +45,14 @@ export interface BoxDevicesParts extends Pick<Core, "data" | "clock" | "log"> {
   readonly closed: NonNullable<DevicesParts["closed"]>;
   readonly payments: Pick<
     PaymentDevices,
-    "cash" | "cardTerminal" | "vending" | "dispenser" | "dispenserAway" | "troubleOf" | "cardRead"
+    | "cash"
+    | "cardTerminal"
+    | "vending"
+    | "dispenser"
+    | "dispenserAway"
+    | "troubleOf"
+    | "cardRead"
+    | "keepOnly"
   >;
 }
 
@@ -117,6 +126,7 @@ export class BoxDevices implements Terminals {
       .then(async () => {
         this.#planned = planTerminals(config, accounting.query({ name: "reader-profiles" }));
         await writePickedKeyboards(data, this.#planned.plan);
+        await this.#parts.payments.keepOnly(new Set(this.#planned.terminals.keys()));
         await this.#devices.change(this.#planned.plan);
       })
       .catch((error: unknown) => log.error("devices were not changed", { error }));
@@ -251,17 +261,17 @@ export class BoxDevices implements Terminals {
   }
 
   async unused(): ReturnType<Terminals["unused"]> {
-    const toHexId = (id = 0): string => id.toString(16).padStart(4, "0");
-    return (await this.#devices.unused()).map(
-      ({ driver, known, could, port, found: { vendorId, productId, serialNumber, name } }) => ({
-        driver: driver.name,
-        kind: driver.kind,
-        vendorId: toHexId(vendorId),
-        productId: toHexId(productId),
-        ...defined({ serialNumber, name, port }),
-        ...(known ? { known } : { could: could.map(({ name: other, kind }) => ({ driver: other, kind })) }),
-      }),
-    );
+    return (await this.#devices.unused()).map(toPluggedInDevice);
+  }
+
+  async surveyCoinLine(adapter: PluggedInDevice): ReturnType<Terminals["surveyCoinLine"]> {
+    const unused = await this.#devices.unused();
+    const found = unused.find((each) => isDeepStrictEqual(toPluggedInDevice(each), adapter));
+    if (!found) return undefined;
+    return this.#devices.surveyCoinLine(found).catch((error: unknown) => {
+      this.#parts.log.warn("a serial line could not be searched for coin devices", { error });
+      return undefined;
+    });
   }
 
   async close(): Promise<void> {
@@ -396,6 +406,17 @@ async function pressKeys(keys: string, press: (key: TerminalKey) => unknown): Pr
   }
   return undefined;
 }
+
+const toHexId = (id = 0): string => id.toString(16).padStart(4, "0");
+
+const toPluggedInDevice = ({ driver, known, could, port, found }: UnusedDevice): PluggedInDevice => ({
+  driver: driver.name,
+  kind: driver.kind,
+  vendorId: toHexId(found.vendorId),
+  productId: toHexId(found.productId),
+  ...defined({ serialNumber: found.serialNumber, name: found.name, port }),
+  ...(known ? { known } : { could: could.map(({ name, kind }) => ({ driver: name, kind })) }),
+});
 
 const toDeviceCondition = ({ name, kind, state, fault }: DriverCondition): DeviceCondition => ({
   name,

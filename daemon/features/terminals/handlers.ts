@@ -18,6 +18,7 @@ import {
 } from "./device-settings.ts";
 import { refuseUnknownTerminal, terminalExists } from "./find-terminal.ts";
 import { buildKioskView, listTerminalPrinters } from "./kiosk-view.ts";
+import { addPaymentDevice, changePaymentDevice, checkNobodyPays, tryCoin } from "./payment-set-up.ts";
 import { learnForms } from "./reader-learning.ts";
 import type { routes } from "./routes.ts";
 import type { KioskScreen } from "./routes/kiosk.ts";
@@ -40,6 +41,8 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     handle: async (context, { params, body }) =>
       (await context.terminals.insert(params.terminal, toCents(body.amount))) ?? { done: true },
   },
+
+  "POST /api/v1/terminals/{terminal}/coin-trial": tryCoin,
 
   "POST /api/v1/kiosk/coins": async (context, { terminal, body }) =>
     (await context.terminals.insert(terminal, toCents(body.amount))) ?? { done: true },
@@ -123,6 +126,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
       ...device,
       ...(could ? { could: [...could] } : {}),
     })),
+    ...(context.simulation ? { simulated: true } : {}),
   }),
 
   "GET /api/v1/reader-profiles": ({ accounting }, { language }) => ({
@@ -158,15 +162,24 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   },
 
   "POST /api/v1/terminals/{terminal}/devices": (context, { params, body, by, language }) =>
-    addRequestedDevice(context, { ...params, by: by.name, language }, body),
+    body.kind || body.options
+      ? addPaymentDevice(context, { ...params, by: by.name, language }, body, by)
+      : addRequestedDevice(context, { ...params, by: by.name, language }, body),
 
   "PATCH /api/v1/terminals/{terminal}/devices/{device}": (
     context,
-    { params, body: { profile }, by, language },
-  ) => setDeviceProfile(context, { ...params, by: by.name, language }, profile),
+    { params, body: { profile, ...changes }, by, language },
+  ) => {
+    const request = { ...params, by: by.name, language };
+    const hasChanges = Object.keys(changes).length > 0;
+    if (hasChanges === (profile !== undefined)) return refuse("bad-input", { field: "profile" });
+    return profile === undefined
+      ? changePaymentDevice(context, request, changes)
+      : setDeviceProfile(context, request, profile);
+  },
 
   "DELETE /api/v1/terminals/{terminal}/devices/{device}": (context, { params, by, language }) =>
-    changeDevice(context, { ...params, by: by.name, language }, () => []),
+    checkNobodyPays(context, params) ?? changeDevice(context, { ...params, by: by.name, language }, () => []),
 
   // The demo controls below a kiosk's screen. They are all refused unless simulated devices are enabled.
 

@@ -91,6 +91,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     terminals: devices,
     terminalService: service,
     ...(simulated ? { simulation: createSimulation({ ...core, ...printing, printers: simulated }) } : {}),
+    paymentDevices: payments,
     terminalSessions,
     identify: (queue) => running.identify(queue),
     stay: (terminal) => running.handle(terminal)?.stay(),

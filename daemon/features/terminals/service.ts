@@ -4,6 +4,7 @@ import type { Core } from "../../core.ts";
 import type { CopiersService } from "../copiers/index.ts";
 import type { NetworkService } from "../network/index.ts";
 import type { PrintersService } from "../printers/index.ts";
+import type { PaymentDevices } from "../tills/index.ts";
 import type { Simulation } from "./simulation.ts";
 import type { Terminals } from "./terminal-access.ts";
 
@@ -14,6 +15,7 @@ export interface TerminalsService
   readonly terminals: Terminals;
   /** Absent unless the settings enable simulated devices. */
   readonly simulation?: Simulation;
+  readonly paymentDevices: Pick<PaymentDevices, "addTill" | "coinAcceptorAt" | "tryCoin">;
 }
 
 export type TerminalsContext = Core & TerminalsService;

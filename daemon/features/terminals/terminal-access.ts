@@ -1,4 +1,5 @@
 // The running terminals of this box and their devices, as the API uses them.
+import type { CoinLine } from "../../../devices/index.ts";
 import type { Touch } from "../../terminals/touch.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import type { CardForm } from "../../domain/printers/reader-profile.ts";
@@ -79,6 +80,8 @@ export interface Terminals {
   simulated(terminal: TerminalName, kind?: "reader" | "cash"): boolean;
   /** Lists the plugged-in devices that no terminal uses. */
   unused(): Promise<readonly PluggedInDevice[]>;
+  /** Asks which coin devices are behind an unused serial adapter. Undefined if none answers. */
+  surveyCoinLine(adapter: PluggedInDevice): Promise<CoinLine | undefined>;
 }
 
 /** A plugged-in device as its driver sees it. The USB ids are four hexadecimal digits, as in the settings. */
@@ -89,7 +92,7 @@ export interface PluggedInDevice {
   readonly productId: string;
   readonly serialNumber?: string;
   /**
-   * The USB socket or the name of a PC/SC reader. Set only if nothing else tells this reader from the others.
+   * The USB socket or the name of a PC/SC reader. Set only if nothing else tells this device from the others.
    */
   readonly port?: string;
   /** The manufacturer's name for the device. */

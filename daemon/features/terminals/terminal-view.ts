@@ -6,8 +6,10 @@ import type { Terminal } from "../../domain/printers/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import { markIfShared } from "../../http/operator-scope.ts";
 import type { Language } from "../../words/index.ts";
-import { describeDeviceCondition } from "./device-finding.ts";
+import { describeDeviceCondition, describePaymentFault } from "./device-finding.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
+import { listPaymentSettings } from "./payment-settings.ts";
+import type { PaymentDeviceView } from "./routes/payment-options.ts";
 import type { ScreenView, TerminalView } from "./routes/terminals.ts";
 import type { TerminalsContext } from "./service.ts";
 
@@ -21,18 +23,34 @@ export const buildTerminalView = (
   version,
   ...markIfShared(context, { kind: "terminal", name }),
   screens: context.accounting.query({ name: "screens", terminal: name }).length,
-  devices: context.terminals
-    .devices(name)
-    .map(({ name: device, kind, state, changedAt, heardAt, droppedAt, droppedAs, profile, ...rest }) => ({
-      name: device,
+  devices: context.terminals.devices(name).map((device) => {
+    const { kind, state, changedAt, heardAt, droppedAt, droppedAs, profile } = device;
+    const payment = buildPaymentView(context, name, device.name);
+    const describe = (): string =>
+      payment
+        ? describePaymentFault(device, payment.kind, language)
+        : describeDeviceCondition(device, language);
+    const sentence = state === "ready" ? undefined : describe();
+    return {
+      name: device.name,
       kind,
       state,
-      ...(state === "ready"
-        ? {}
-        : { sentence: describeDeviceCondition({ name: device, kind, state, ...rest }, language) }),
-      ...defined({ profile, changedAt, heardAt, droppedAt, droppedAs }),
-    })),
+      ...defined({ sentence, profile, payment, changedAt, heardAt, droppedAt, droppedAs }),
+    };
+  }),
 });
+
+function buildPaymentView(
+  context: TerminalsContext,
+  terminal: TerminalName,
+  device: string,
+): PaymentDeviceView | undefined {
+  const setting = listPaymentSettings(context, terminal).find(({ name }) => `${terminal}/${name}` === device);
+  if (!setting) return undefined;
+  const { name: _name, driver: _driver, ...view } = setting;
+  const coins = view.kind === "cash" ? context.paymentDevices.coinAcceptorAt(terminal)?.coins : undefined;
+  return { ...view, takes: [...(coins?.taken ?? [])], gives: [...(coins?.given ?? [])] };
+}
 
 export function buildScreenView(
   context: TerminalsContext,

@@ -1,8 +1,16 @@
 // All English texts of the terminals feature.
 import { terminalConsole } from "./words/console.en.ts";
 import { kiosk } from "./words/kiosk.en.ts";
+import { paymentDevices } from "./words/payment-devices.en.ts";
 import { readers } from "./words/readers.en.ts";
 import { simulation } from "./words/simulation.en.ts";
 import { terminal } from "./words/terminals.en.ts";
 
-export const words = { ...terminalConsole, ...kiosk, ...readers, ...simulation, ...terminal };
+export const words = {
+  ...terminalConsole,
+  ...kiosk,
+  ...paymentDevices,
+  ...readers,
+  ...simulation,
+  ...terminal,
+};

@@ -1,8 +1,16 @@
 // Tous les textes français des terminaux.
 import { terminalConsole } from "./words/console.fr.ts";
 import { kiosk } from "./words/kiosk.fr.ts";
+import { paymentDevices } from "./words/payment-devices.fr.ts";
 import { readers } from "./words/readers.fr.ts";
 import { simulation } from "./words/simulation.fr.ts";
 import { terminal } from "./words/terminals.fr.ts";
 
-export const words = { ...terminalConsole, ...kiosk, ...readers, ...simulation, ...terminal };
+export const words = {
+  ...terminalConsole,
+  ...kiosk,
+  ...paymentDevices,
+  ...readers,
+  ...simulation,
+  ...terminal,
+};

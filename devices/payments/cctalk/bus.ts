@@ -24,7 +24,8 @@ const maxBusyReplies = 25;
 const maxReadings = 10;
 
 const replies = { ack: 0, nak: 5, busy: 6 } as const;
-const simplePoll = 254;
+export const simplePoll = 254;
+export const lineSettings = { baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 } as const;
 
 export const faultAt = ({ address }: BusAddress, code: PaymentFaultCode): DeviceFault =>
   new DeviceFault(code, String(address));

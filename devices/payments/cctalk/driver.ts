@@ -4,7 +4,7 @@ import type { CashControls, CashPosition, CashReports } from "../../cash.ts";
 import { defineDriver } from "../../define.ts";
 import type { Closable, Ports, Timers } from "../../driver-interface.ts";
 import { DeviceFault, toDeviceFault } from "../../faults.ts";
-import { CctalkBus } from "./bus.ts";
+import { CctalkBus, lineSettings } from "./bus.ts";
 import { CoinHopper } from "./hopper.ts";
 import { MoneyIntake } from "./intake.ts";
 import { maxPositions } from "./values.ts";
@@ -36,6 +36,11 @@ export const cctalkOptions = z.strictObject({
    */
   coins: valuesByPosition,
   notes: valuesByPosition,
+  /** The values of the coins and notes that the device knows, but must not take. */
+  refused: z
+    .array(cents)
+    .max(2 * maxPositions)
+    .default([]),
   hoppers: z
     .array(z.preprocess((entry) => (typeof entry === "number" ? { address: entry } : entry), hopper))
     .max(8)
@@ -75,9 +80,7 @@ interface Opening {
 /** Opens the serial line at 9600 baud, and then the ccTalk devices on it that the options name. */
 export async function openCctalk({ port, options, report, timers }: Opening): Promise<Closable> {
   const { acceptor, validator, validatorCheck, country, sitePin: pin } = options;
-  const line = await port.open({ baudRate: 9600, dataBits: 8, parity: "none", stopBits: 1 }, (bytes) =>
-    bus.receive(bytes),
-  );
+  const line = await port.open(lineSettings, (bytes) => bus.receive(bytes));
   const bus = new CctalkBus(timers, (bytes) => line.write(bytes));
   let position: CashPosition = report.position() ?? {};
   const shared = {
@@ -85,6 +88,7 @@ export async function openCctalk({ port, options, report, timers }: Opening): Pr
     country,
     pin,
     timers,
+    refused: options.refused,
     backAsked: () => report.backAsked(),
     position: () => position,
     taken: async (taken: Parameters<CashReports["taken"]>[0]) => {
@@ -159,6 +163,10 @@ class PollLoop implements CashControls {
 
   get takesMoney(): boolean {
     return !this.#stopped && this.#intakes.some(({ trouble }) => trouble === undefined);
+  }
+
+  get values(): readonly number[] {
+    return this.#intakes.flatMap(({ values }) => values);
   }
 
   get hoppers(): readonly CoinHopper[] {

@@ -93,6 +93,11 @@ export class MoneyIntake {
     this.#parts = parts;
   }
 
+  /** The values that the device accepts now, in cents. */
+  get values(): readonly number[] {
+    return this.trouble ? [] : this.#values.filter((cents) => cents > 0);
+  }
+
   /** Why the device accepts no money although it answers, if that is so. */
   get trouble(): DeviceFault | undefined {
     return this.#hasStackerFault ? faultAt(this.#parts.at, "cctalk-stacker") : this.#selfCheckFault;

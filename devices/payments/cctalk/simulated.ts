@@ -1,6 +1,5 @@
 // A simulated coin acceptor, bill validator and hopper; a command inserts coins. The real driver talks ccTalk
 // to them.
-import { z } from "zod";
 import { defineDriver } from "../../define.ts";
 import { cctalkOptions, openCctalk } from "./driver.ts";
 import { CashMachine } from "./machine.ts";
@@ -10,11 +9,11 @@ export const simulatedCoins = defineDriver({
   kind: "cash",
   over: "hand",
   fits: [],
-  options: z.strictObject({}),
-  open: async ({ port, report, timers }) => {
+  options: cctalkOptions.pick({ refused: true }),
+  open: async ({ port, options: { refused }, report, timers }) => {
     const machine = new CashMachine(() => timers.monotonic());
     const hand = await port.open({ insert: async (cents) => machine.insert(cents) });
-    const options = cctalkOptions.parse({ validator: 40, hoppers: [3] });
+    const options = { ...cctalkOptions.parse({ validator: 40, hoppers: [3] }), refused };
     const line = {
       open: async (_settings: unknown, onData: (bytes: Uint8Array) => void) => ({
         write: async (bytes: Uint8Array) => void timers.after(1, () => onData(machine.receive(bytes))),

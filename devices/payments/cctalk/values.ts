@@ -13,6 +13,8 @@ export interface ValueSource {
    * kind.
    */
   readonly configured: readonly number[];
+  /** The values in cents that the place does not take. */
+  readonly refused: readonly number[];
 }
 
 const headers = { coinName: 184, billName: 157, scalingFactor: 156 } as const;
@@ -25,7 +27,7 @@ const tokenCountry = "TK";
  * Kinds that are not accepted get 0. Throws DeviceFault if no kind is accepted.
  */
 export async function readMoneyValues(source: ValueSource): Promise<readonly number[]> {
-  const { at, country, configured } = source;
+  const { at, country, configured, refused } = source;
   const names = await readNames(source);
   const scale = await readScalingFactor(source);
   const values = Array.from({ length: maxPositions }, (_, index): number => {
@@ -38,7 +40,7 @@ export async function readMoneyValues(source: ValueSource): Promise<readonly num
     if (option !== undefined && option !== name.value * scale) throw faultAt(at, "cctalk-value-conflict");
     return name.value * scale;
   });
-  if (values.some((cents) => cents > 0)) return values;
+  if (values.some((cents) => cents > 0)) return values.map((cents) => (refused.includes(cents) ? 0 : cents));
   const isForeign = names.some(
     (name) => name !== undefined && name.country !== country && name.country !== tokenCountry,
   );

@@ -302,6 +302,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/terminals/{terminal}/card": "mnts",
   "POST /api/v1/terminals/{terminal}/keys": "mnts",
   "POST /api/v1/terminals/{terminal}/coins": "mnts",
+  "POST /api/v1/terminals/{terminal}/coin-trial": "mlnts",
   "POST /api/v1/terminals/{terminal}/devices": "mlnts",
   "PATCH /api/v1/terminals/{terminal}/devices/{device}": "mlnts",
   "DELETE /api/v1/terminals/{terminal}/devices/{device}": "mlnts",

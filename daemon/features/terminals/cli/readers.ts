@@ -67,5 +67,5 @@ export const readerCommands = noun("reader", [
 /**
  * Returns a short id for a plugged-in device: its port, or its USB ids and serial number, such as 072f:2200.
  */
-const deviceIdOf = ({ port, vendorId, productId, serialNumber }: PluggedInView): string =>
+export const deviceIdOf = ({ port, vendorId, productId, serialNumber }: PluggedInView): string =>
   port ?? [vendorId, productId, ...(serialNumber === undefined ? [] : [serialNumber])].join(":");

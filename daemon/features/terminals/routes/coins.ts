@@ -1,7 +1,7 @@
-// Routes that return a user's coins at a terminal, or insert coins into a simulated acceptor.
+// Routes that try a coin acceptor, return a user's coins, or insert coins into a simulated acceptor.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { amount, done, terminalName } from "../../../http/schemas/shapes.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { amount, done, moneyOut, terminalName } from "../../../http/schemas/shapes.ts";
 
 const coin = z.strictObject({ amount });
 
@@ -20,6 +20,26 @@ export const coinRoutes = defineRoutes("screen", {
     params: z.object({ terminal: terminalName }),
     body: coin,
     answer: done,
+  },
+  "POST /api/v1/terminals/{terminal}/coin-trial": {
+    summary: {
+      en: "Wait a minute for a trial coin, and give it back. What the hoppers cannot give becomes the caller's credit",
+      fr: "Attendre une pièce d'essai pendant une minute, et la rendre. Ce qui ne peut être rendu est crédité à l'appelant",
+    },
+    subject: "terminals",
+    who: "operator",
+    permission: "equipment.change",
+    ...usualSafeguards,
+    params: z.object({ terminal: terminalName }),
+    answer: z.object({
+      inserted: moneyOut,
+      returned: moneyOut,
+      voucher: z
+        .string()
+        .exactOptional()
+        .meta(note("the rest, for a caller without an account", "le reste, pour un appelant sans compte")),
+      sentence: z.string(),
+    }),
   },
   "POST /api/v1/kiosk/coins": {
     summary: {

@@ -3,6 +3,7 @@ import { z } from "zod";
 
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { cardNumber, profileName, terminalName } from "../../../http/schemas/shapes.ts";
+import { paymentKind, paymentOptions } from "./payment-options.ts";
 
 const done = z.object({ done: z.literal(true) });
 
@@ -37,6 +38,13 @@ const profile = z.object({ profile: profileName });
 
 const usbId = z.string().regex(/^[0-9a-f]{4}$/);
 
+const address = z
+  .string()
+  .trim()
+  .min(3)
+  .max(260)
+  .meta(note("`host:port` of a device on the network", "`hôte:port` d'un appareil sur le réseau"));
+
 const deviceKind = z.enum(["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"]);
 
 /** A plugged-in device, identified by its USB ids and, if it has one, its serial number. */
@@ -48,7 +56,7 @@ const pluggedInDevice = z
     productId: usbId,
     serialNumber: z.string().min(1).max(126).exactOptional(),
     /**
-     * The USB socket or the name of a PC/SC reader. It tells apart readers that have the same USB ids and
+     * The USB socket or the name of a PC/SC reader. It tells apart devices that have the same USB ids and
      * serial number. A reader that is not connected by USB has the USB ids 0000.
      */
     port: z.string().min(1).max(200).exactOptional(),
@@ -64,13 +72,19 @@ const pluggedInDevice = z
 export const readerRoutes = defineRoutes("terminals", {
   "GET /api/v1/discovery/devices": {
     summary: {
-      en: "Plugged-in readers and keypads that are not configured yet",
-      fr: "Les lecteurs et claviers branchés qui ne sont pas encore configurés",
+      en: "Plugged-in devices that are not configured yet",
+      fr: "Les appareils branchés qui ne sont pas encore configurés",
     },
     subject: "printers",
     who: "operator",
     permission: "printers.change",
-    answer: z.object({ devices: z.array(pluggedInDevice) }),
+    answer: z.object({
+      devices: z.array(pluggedInDevice),
+      simulated: z
+        .literal(true)
+        .exactOptional()
+        .meta(note("simulated devices can be added too", "des appareils simulés peuvent aussi être ajoutés")),
+    }),
   },
   "GET /api/v1/reader-profiles": {
     summary: {
@@ -126,27 +140,34 @@ export const readerRoutes = defineRoutes("terminals", {
       ...pluggedInDevice
         .pick({ driver: true, vendorId: true, productId: true, serialNumber: true, port: true })
         .partial().shape,
-      address: z
-        .string()
-        .trim()
-        .min(3)
-        .max(260)
+      kind: paymentKind
         .exactOptional()
-        .meta(note("`host:port` of a reader on the network", "`hôte:port` d'un lecteur sur le réseau")),
+        .meta(
+          note(
+            "a payment device, in place of `driver`. Without `options`, the box asks a coin acceptor's line what is on it",
+            "un appareil de paiement, à la place de `driver`. Sans `options`, le boîtier interroge la ligne du monnayeur",
+          ),
+        ),
+      options: paymentOptions.exactOptional(),
+      address: address.exactOptional(),
       profile: profileName.exactOptional(),
     }),
     answer: done,
   },
   "PATCH /api/v1/terminals/{terminal}/devices/{device}": {
     summary: {
-      en: "Set a device's reader profile; null removes it",
-      fr: "Donner un profil lecteur à un appareil ; null : aucun",
+      en: "Change a device's reader profile (null: none), or a payment device's address and the options that are named",
+      fr: "Modifier le profil lecteur d'un appareil (null : aucun), ou l'adresse et les options nommées d'un appareil de paiement",
     },
     who: "operator",
     permission: "equipment.change",
     ...usualSafeguards,
     params: device,
-    body: z.strictObject({ profile: profileName.nullable() }),
+    body: z.strictObject({
+      profile: profileName.nullable().exactOptional(),
+      address: address.exactOptional(),
+      options: paymentOptions.exactOptional(),
+    }),
     answer: done,
   },
   "DELETE /api/v1/terminals/{terminal}/devices/{device}": {

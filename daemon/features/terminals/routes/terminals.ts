@@ -10,6 +10,7 @@ import {
   time,
   version,
 } from "../../../http/schemas/shapes.ts";
+import { paymentDeviceView } from "./payment-options.ts";
 
 const maxTerminalPrinters = 16;
 
@@ -27,6 +28,7 @@ const terminalDevice = z.object({
   sentence: z.string().exactOptional(),
   /** The reader profile that the device uses. */
   profile: z.string().exactOptional(),
+  payment: paymentDeviceView.exactOptional(),
   /** When the device's state last changed. */
   changedAt: time.exactOptional(),
   heardAt: time.exactOptional(),

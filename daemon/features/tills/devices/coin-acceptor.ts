@@ -1,6 +1,6 @@
-// Runs a coin acceptor at a terminal. The coin slot is open while a user is signed in. Each inserted coin is
-// saved to disk before it is reported. It is then credited to the user by a command with a unique id, so that
-// it is credited exactly once.
+// Runs a coin acceptor at a terminal. The coin slot is open while a user is signed in or a visitor is expected.
+// Each inserted coin is saved to disk before it is reported. It is then credited to the user by a command with a
+// unique id, so that it is credited exactly once.
 import type { CashControls, CashReports, CashTaken, DeviceFault, Hopper } from "../../../../devices/index.ts";
 import type { Accounting } from "../../../accounting.ts";
 import type { Core } from "../../../core.ts";
@@ -8,6 +8,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { CommandId, TillName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import { currencyUnit, type Money, money } from "../../../domain/money/money.ts";
+import type { CoinValues } from "../../../domain/printers/copy-offer.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { sumBy } from "../../../domain/sum.ts";
 import { type CoinPayOutParts, payOutCoins, planHopperOrders } from "./coin-pay-out.ts";
@@ -24,6 +25,8 @@ export interface CashPointParts extends Pick<Core, "box" | "clock" | "log"> {
    * device's money is booked to. Creates that till if needed.
    */
   readonly mayTakeMoney: () => Promise<boolean>;
+  /** Called before a coin is credited, because the visit of an expected visitor begins with their first coin. */
+  readonly beforeCredit?: (user: UserId) => Promise<unknown>;
 }
 
 /** The coin slot as used by one signed-in user. */
@@ -50,10 +53,12 @@ export class CashPoint {
   readonly #parts: CashPointParts;
   #controls: CashControls | undefined;
   #customer: CashCustomer | undefined;
+  #expected: UserId | undefined;
   /** Whether the coin slot is open. */
   #open = false;
   #slotQueue: Promise<void> = Promise.resolve();
   #booking = false;
+  readonly #followers = new Set<(owner: UserId | undefined, amount: Money) => void>();
   /**
    * Sequence numbers of the coin pay-outs that are in progress, with a user waiting for the coins. The
    * background loop that books cash movements skips these pay-outs, and reconciles only the others.
@@ -91,6 +96,31 @@ export class CashPoint {
     return this.#controls?.hoppers.filter(({ canGive }) => canGive) ?? [];
   }
 
+  /** What the slot takes and the hoppers give now. Undefined if it takes nothing. */
+  get coins(): CoinValues | undefined {
+    const sorted = (cents: readonly number[]): Money[] =>
+      [...new Set(cents)].sort((a, b) => a - b).map(centsToMoney);
+    const given = sorted(this.#workingHoppers.map(({ cents }) => cents));
+    return this.isReady ? { taken: sorted(this.#controls?.values ?? []), given } : undefined;
+  }
+
+  /** Keeps the slot open for this visitor whenever nobody is signed in. */
+  expect(user: UserId | undefined): void {
+    if (this.#expected === user) return;
+    this.#expected = user;
+    this.#queueSlotUpdate();
+  }
+
+  /** Says whether the device answers and has reported the user's last coin. */
+  isClosedFor(user: UserId): boolean {
+    return this.isReady && this.#parts.file.record.owner !== user;
+  }
+
+  /** Says whether a coin or a pay-out of this user is not booked yet. */
+  hasUnbooked(user: UserId): boolean {
+    return this.#parts.file.record.waiting.some((each) => each.kind !== "unclaimed" && each.user === user);
+  }
+
   /** Opens the coin slot for a user who has signed in. */
   visit(customer: CashCustomer): CashSession {
     this.#customer = customer;
@@ -100,13 +130,35 @@ export class CashPoint {
       get givesBack() {
         return canPayOut();
       },
-      giveBack: (amount) => this.#payOut(customer.user, amount),
+      giveBack: (amount) => this.payOut(customer.user, amount),
       end: () => {
         if (this.#customer !== customer) return;
         this.#customer = undefined;
         this.#queueSlotUpdate();
       },
     };
+  }
+
+  get hasCustomer(): boolean {
+    return this.#customer !== undefined;
+  }
+
+  /** Reports every coin, also one that falls while the slot closes. Returns a function that unsubscribes. */
+  followCoins(follower: (owner: UserId | undefined, amount: Money) => void): () => void {
+    this.#followers.add(follower);
+    return () => void this.#followers.delete(follower);
+  }
+
+  /**
+   * Closes the slot of a device that is being removed. Its counters are forgotten, because the next device's
+   * would be mistaken for coins. What waits to be booked is still booked.
+   */
+  async retire(): Promise<void> {
+    const controls = this.#controls;
+    this.#controls = undefined;
+    await this.#slotQueue;
+    await controls?.admit(false).catch(() => undefined);
+    await this.#parts.file.change(({ position: _position, owner: _owner, ...record }) => record);
   }
 
   close(): void {
@@ -128,7 +180,7 @@ export class CashPoint {
     const { file } = this.#parts;
     for (;;) {
       const controls = this.#controls;
-      const nextOwner = this.#customer?.user;
+      const nextOwner = this.#customer?.user ?? this.#expected;
       const { owner } = file.record;
       if (!controls || this.#closed || (nextOwner === owner && this.#open === (nextOwner !== undefined)))
         return;
@@ -174,6 +226,7 @@ export class CashPoint {
         waiting: [...record.waiting, ...movements],
       };
     });
+    for (const follower of this.#followers) for (const cents of amounts) follower(owner, centsToMoney(cents));
     const customer = this.#customer;
     if (customer && customer.user === owner)
       for (const cents of amounts) customer.onCoin(centsToMoney(cents));
@@ -233,6 +286,7 @@ export class CashPoint {
     const id = `coin.${file.record.id}.${n}` as CommandId;
     if (movement.kind === "paid") {
       const { user, amount } = movement;
+      await this.#parts.beforeCredit?.(user);
       const paid = await accounting.execute({
         name: "top-up",
         by: this.#by,
@@ -271,7 +325,8 @@ export class CashPoint {
     };
   }
 
-  async #payOut(user: UserId, amount: Money): Promise<Money> {
+  /** Pays out as much of `amount` as the hoppers can, and returns the amount paid. */
+  async payOut(user: UserId, amount: Money): Promise<Money> {
     const { file, clock } = this.#parts;
     const orders = await planHopperOrders(this.#workingHoppers, Math.floor((amount * 100) / currencyUnit));
     const sum = centsToMoney(sumBy(orders, (order) => order.cents * order.coins));

@@ -1,5 +1,6 @@
 // Manages the payment devices at this box's terminals: coin acceptors, card readers, and vending machines
 // that users pay from their credit.
+import { type CoinTrial, runCoinTrial } from "./coin-trial.ts";
 import { join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
 import type { Core } from "../../../core.ts";
@@ -38,6 +39,7 @@ interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "cl
    * account. Absent if this box sells no cards.
    */
   readonly beginVisit?: () => Promise<User | Refusal>;
+  readonly beforeCredit?: (user: UserId) => Promise<unknown>;
 }
 
 /** A terminal's payment devices as used by one signed-in user. */
@@ -49,6 +51,8 @@ interface PaymentSession extends Pick<CashSession, "givesBack" | "end"> {
 interface TerminalDevice<T> {
   readonly terminal: TerminalName;
   readonly point: T;
+  /** A removed device serves nobody, but still books the money that it took. */
+  isRemoved?: true;
 }
 
 /** Till names are kept short because they are printed on receipts. */
@@ -116,6 +120,49 @@ export class PaymentDevices {
     ).reports;
   }
 
+  /** Takes out of service the devices that the settings no longer name. Call it while they are still open. */
+  async keepOnly(devices: ReadonlySet<string>): Promise<void> {
+    for (const [name, device] of [...this.#cash, ...this.#cards, ...this.#vending, ...this.#dispensers]) {
+      if (devices.has(name) || device.isRemoved) continue;
+      device.isRemoved = true;
+      this.dispenserAway(name);
+      await this.#cash.get(name)?.point.retire();
+    }
+  }
+
+  /** Takes a trial coin from `tester`. A caller without an account pays into a visit, whose rest is a voucher. */
+  async tryCoin(
+    terminal: TerminalName,
+    tester: User | undefined,
+    signal: AbortSignal,
+  ): Promise<CoinTrial | Refusal> {
+    const point = findDeviceAt(this.#cash, terminal);
+    if (!point?.isReady || !(await this.#mayTakeMoney(terminal))) return refuse("coins-not-ready");
+    const user = tester ?? (await this.#parts.beginVisit?.()) ?? refuse("coin-trial-needs-person");
+    if (isRefusal(user)) return user;
+    if (point.hasCustomer) return refuse("terminal-in-use");
+    const trial = await runCoinTrial(point, user.id, this.#parts.clock, signal);
+    const { code } = await this.issueVoucherForRest(
+      terminal,
+      user.id,
+      money(trial.inserted - trial.returned),
+    );
+    return code === undefined ? trial : { ...trial, voucher: code };
+  }
+
+  /** Adds a terminal's till in the name of an operator, because a box without a vote may not do so itself. */
+  async addTill(
+    terminal: TerminalName,
+    accounting: PaymentDevicesParts["accounting"],
+    by: Actor,
+  ): Promise<void> {
+    await ensureTill({ ...this.#parts, accounting }, terminal, by);
+  }
+
+  async #mayTakeMoney(terminal: TerminalName): Promise<boolean> {
+    return this.#parts.cutOff?.shutOut() === undefined && ensureTill(this.#parts, terminal);
+  }
+
   dispenserAway(device: string): void {
     this.#dispensers.get(device)?.point.away();
   }
@@ -167,9 +214,8 @@ export class PaymentDevices {
     const title = titleOf(terminal, "till");
     const file = CashFile.open(join(data, "cash", `${encodeURIComponent(device)}.json`), random);
     const by: Actor = { kind: "box", name: box };
-    const hasTill = (): Promise<boolean> => ensureTill(this.#parts, till, title);
-    const mayTakeMoney = async (): Promise<boolean> =>
-      this.#parts.cutOff?.shutOut() === undefined && hasTill();
+    const hasTill = (): Promise<boolean> => ensureTill(this.#parts, terminal);
+    const mayTakeMoney = (): Promise<boolean> => this.#mayTakeMoney(terminal);
     return { ...this.#parts, file, by, till, title, hasTill, mayTakeMoney };
   }
 
@@ -192,7 +238,7 @@ export class PaymentDevices {
       },
       giveBack: async (amount) => {
         const paidOut = (await slot?.giveBack(amount)) ?? zero;
-        return this.#issueVoucherForRest(terminal, customer.user, money(amount - paidOut));
+        return this.issueVoucherForRest(terminal, customer.user, money(amount - paidOut));
       },
       end: () => {
         slot?.end();
@@ -206,7 +252,7 @@ export class PaymentDevices {
    * Issues a voucher for the amount that could not be paid out in coins. Only temporary anonymous users
    * (visits) get a voucher, because their accounts expire soon. Other users keep the credit.
    */
-  async #issueVoucherForRest(
+  async issueVoucherForRest(
     terminal: TerminalName,
     user: UserId,
     amount: Money,
@@ -226,6 +272,10 @@ export class PaymentDevices {
       voucher: voucherIndex(secrets, code),
     });
     return isRefusal(outcome) ? {} : { code: formatVoucherCode(code), amount: outcome.amount };
+  }
+
+  coinAcceptorAt(terminal: TerminalName): CashPoint | undefined {
+    return findDeviceAt(this.#cash, terminal);
   }
 
   /** Says whether this terminal can take card payments now. */
@@ -262,21 +312,23 @@ function getOrOpenDevice<T>(
 const findDeviceAt = <T>(
   points: ReadonlyMap<string, TerminalDevice<T>>,
   terminal: TerminalName,
-): T | undefined => [...points.values()].find((each) => each.terminal === terminal)?.point;
+): T | undefined => [...points.values()].find((each) => each.terminal === terminal && !each.isRemoved)?.point;
 
 /**
  * Creates the till for a terminal's coin acceptor if it is missing, and returns whether this box is allowed
  * to use that till. If the box is not allowed to create the till, an administrator has to add it.
  */
 async function ensureTill(
-  { accounting, box, zone, log }: PaymentDevicesParts,
-  name: TillName,
-  title: string,
+  { accounting, box, zone, log, titleOf }: PaymentDevicesParts,
+  terminal: TerminalName,
+  by: Actor = { kind: "box", name: box },
 ): Promise<boolean> {
+  const name = tillOf(terminal);
+  const title = titleOf(terminal, "till");
   const before = accounting.query({ name: "till", till: name })?.till;
   if (before) return before.box === box && before.automatic === true;
   const till = { name, title, box, zone, mostADay: dailyTakingsLimit, automatic: true } as const;
-  const outcome = await accounting.execute({ name: "set-till", by: { kind: "box", name: box }, till });
+  const outcome = await accounting.execute({ name: "set-till", by, till });
   if (isRefusal(outcome))
     log.warn("an administrator has to add the till of this terminal's coin acceptor", {
       till: name,

@@ -113,6 +113,15 @@ export const deviceRecipes: Recipes = {
     ...(await atCoinAcceptor(campus)),
     caller: campus.owner,
   }),
+  "POST /terminals/{terminal}/coin-trial": async ({ owner }) => {
+    const params = coinTerminal;
+    const leave = () => owner.call("POST /terminals/{terminal}/keys", { params, body: { keys: "*" } });
+    await until("the idle screen", async () => (await leave()).state === "idle" || undefined, 8_000);
+    return {
+      params,
+      meanwhile: () => owner.send("POST /terminals/{terminal}/coins", { params, body: coin }),
+    };
+  },
   "POST /kiosk/coins": atCoinAcceptor,
   "POST /kiosk/coins/return": atCoinAcceptor,
   "POST /copiers/{copier}/codes": counterFile,

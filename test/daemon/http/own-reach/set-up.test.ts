@@ -97,6 +97,10 @@ test("devices are changed only at the site's own terminals, and taken from no ot
   await assertRefused("POST terminals/both/devices", { address: "192.0.2.2:4001" });
   await assertRefused("PATCH terminals/both/devices/network-line", { profile: null });
   await assertRefused("DELETE terminals/both/devices/network-line");
+  await assertRefused("POST terminals/both/coin-trial");
+  await assertRefused("POST terminals/both/devices", { kind: "cash" });
+  await assertRefused("PATCH terminals/both/devices/cctalk", { options: {} });
+  await assertRefused("POST terminals/hall/devices", { kind: "cash", driver: "simulated-coins" });
   await assertRefused("POST terminals/hall/devices", { address: "192.0.2.1:4001" });
   await assertRefused("POST terminals/hall/devices", {
     driver: "cctalk",

@@ -220,6 +220,7 @@ export const trials: Trials = {
 /** Routes that `shared-things.test.ts` and `set-up.test.ts` try, since their staging would disturb other trials. */
 export const triedApart: readonly ShortName[] = [
   "POST /print-approvals/{job}",
+  "POST /terminals/{terminal}/coin-trial",
   "POST /terminals/{terminal}/devices",
   "PATCH /terminals/{terminal}/devices/{device}",
   "DELETE /terminals/{terminal}/devices/{device}",

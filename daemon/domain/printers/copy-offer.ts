@@ -1,0 +1,48 @@
+// What a terminal offers to somebody who photocopies without an account, and what they get on leaving.
+import { type Money, money } from "../money/money.ts";
+
+/** The values that a coin slot takes and its hoppers give, the smallest first. */
+export interface CoinValues {
+  readonly taken: readonly Money[];
+  readonly given: readonly Money[];
+}
+
+/** The price of a copied side. A coin-box interface reports no sizes, and colour only on a second line. */
+export interface CopyTariff {
+  readonly mono: Money;
+  readonly color?: Money;
+  /** Sheets that still come out after the copier is locked, which the credit has to cover too. */
+  readonly runsOn: number;
+}
+
+export interface CopyOffer extends CopyTariff {
+  readonly coins?: CoinValues;
+  readonly cards?: true;
+  /** The address of the page on which a phone pays. */
+  readonly phone?: string;
+}
+
+export interface VisitReceipt {
+  /** The ledger's number of the visit's last row. */
+  readonly number: number;
+  readonly pages: number;
+  readonly total: Money;
+  /** What came back in coins. */
+  readonly returned: Money;
+  readonly voucher?: { readonly code: string; readonly amount: Money };
+}
+
+export interface VisitEnding {
+  /** Absent if no money moved. `link` is the address at which a phone keeps the receipt. */
+  readonly receipt?: VisitReceipt & { readonly link: string };
+  /** The credit that stays with a visitor who has a page on their phone. */
+  readonly kept?: Money;
+  /** Set if a fault prevented the change. A visitor without a page gets the visit's `code`, for the desk. */
+  readonly unsettled?: { readonly code?: string };
+}
+
+/** A bank card pays its amount whole, so it buys one of these numbers of pages. */
+const pagesByCard = [1, 5, 20];
+
+export const listCardAmounts = ({ mono, runsOn }: CopyTariff): readonly Money[] =>
+  pagesByCard.map((pages) => money((pages + runsOn) * mono));

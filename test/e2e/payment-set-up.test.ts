@@ -1,0 +1,87 @@
+// Tests setting up payment devices through the API and on the command line, from the ports that the box finds.
+import assert from "node:assert/strict";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import { readEnvironment } from "../../config/index.ts";
+import { startDispenser } from "../fakes/card-dispenser.ts";
+import { newMachine, plugInMachine } from "../fakes/cash-machine.ts";
+import { VendingMachine } from "../fakes/mdb-adapter.ts";
+import { needs } from "../setup/tools.ts";
+import { newDirectory, removeDirectory, until } from "./box-process.ts";
+import { browserTestMs as timeout } from "./browser.ts";
+import { startHallInOwnProcess } from "./hall.ts";
+
+const params = { terminal: "hall" };
+
+/** Starts a box whose `udevadm` lists two adapters, with coin devices and with a vending machine behind them. */
+async function startWithAdapters(t: TestContext) {
+  const usb = await newDirectory();
+  const machine = newMachine();
+  const cables = [
+    await plugInMachine(join(usb, "A1"), machine),
+    await new VendingMachine().plugIn(join(usb, "B2")),
+  ];
+  const listing = ["A1", "B2"].flatMap((serial, n) => [
+    `P: /devices/${n}`,
+    `N: ttyUSB${n}`,
+    `E: DEVNAME=${join(usb, serial)}`,
+    "E: ID_VENDOR_ID=0403",
+    "E: ID_MODEL_ID=6001",
+    `E: ID_SERIAL_SHORT=${serial}`,
+    `E: DEVLINKS=/dev/serial/by-id/usb-FTDI_FT232R_${serial}-if00-port0`,
+  ]);
+  await writeFile(join(usb, "udevadm"), `#!/bin/sh\necho '${listing.join("\n")}'\n`, { mode: 0o755 });
+  const env = { PATH: `${usb}:${readEnvironment().path}`, PCSCLITE_CSOCK_NAME: join(usb, "no-pcscd") };
+  const { box } = await startHallInOwnProcess(t, {
+    box: { config: "version: 1\ndevices: { simulated: true }\n", env },
+  });
+  t.after(async () => {
+    await Promise.all(cables.map((cable) => cable.unplug()));
+    await removeDirectory(usb);
+  });
+  await box.client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: ["hall"] } });
+  const ready = (kind: string) =>
+    until(`the device of the kind ${kind}`, async () => {
+      const { terminals } = await box.client.call("GET /api/v1/terminals", {});
+      return terminals[0]?.devices.find((each) => each.kind === kind && each.state === "ready")?.payment;
+    });
+  const till = async () =>
+    (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall");
+  return { box, machine, usb, ready, till };
+}
+
+test("payment devices are added only at found ports, and a trial coin that stays becomes a voucher", {
+  skip: needs("socat"),
+  timeout,
+}, async (t) => {
+  const { box, machine, usb, ready, till } = await startWithAdapters(t);
+  const add = (more: object) =>
+    box.client.call("POST /api/v1/terminals/{terminal}/devices", { params, body: { kind: "cash", ...more } });
+  const adapter = { vendorId: "0403", productId: "6001", serialNumber: "A1" };
+  await assert.rejects(add({ ...adapter, port: join(usb, "udevadm") }), /port is unknown/);
+  await assert.rejects(add({ ...adapter, options: { price: 100 } }), /price/);
+  await assert.rejects(add({ ...adapter, serialNumber: "B2" }), /No coin acceptor found/);
+  await add({ driver: "simulated-coins" });
+  await ready("cash");
+  await assert.rejects(add(adapter), /already has/);
+  await box.quoin("device", "remove", "hall", "cash");
+  await add({ ...adapter, options: {} });
+  await assert.rejects(add({ ...adapter, kind: "vending" }), /in use/);
+  await ready("cash");
+
+  const trial = box.client.call("POST /api/v1/terminals/{terminal}/coin-trial", { params });
+  await until("the slot", () => machine.insert(20) || undefined);
+  const { inserted, returned, voucher } = await trial;
+  assert.deepEqual([inserted, returned, voucher?.length], [2_000, 0, 14]);
+  assert.deepEqual([(await till())?.held.cash, (await till())?.unclaimed], [2_000, []]);
+
+  const dispenser = await startDispenser(["CAFE0001"]);
+  t.after(() => dispenser.close());
+  await box.quoin("device", "add", "hall", "vending");
+  await add({ kind: "dispenser", address: dispenser.address, options: { empty: 1 } });
+  await box.quoin("device", "set", "hall", "dispenser", "--price", "1.50");
+  assert.deepEqual((await ready("dispenser")).options, { empty: 1, price: 15_000 });
+  await ready("vending");
+  assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
+});
