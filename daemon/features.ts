@@ -175,7 +175,7 @@ type BaseServices = Awaited<ReturnType<typeof startBaseFeatures>>;
 /** Starts the features that take and release documents. */
 async function startDocumentFeatures(
   core: StartupCore,
-  { engine, printing, listen }: Platform,
+  { engine, printing, listen, ledger }: Platform,
   listening: Addresses,
   base: BaseServices,
 ) {
@@ -194,6 +194,9 @@ async function startDocumentFeatures(
     ...base.copiers,
     cardReading,
     binding,
+    visits,
+    takesPhones: () => base.payments.payments.offers({}).length > 0,
+    ledgerCaughtUp: () => ledger.keeper.caughtUp(),
   });
   const { identify, stay, terminalSessions, terminalService } = terminalsService;
   const copiersService = await copiers.startPanels(core, {

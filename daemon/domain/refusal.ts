@@ -128,6 +128,8 @@ export type RefusalCode =
   | "network-not-pending" // no network change is waiting for confirmation
   | "no-such-thing" // there is no `kind` called `name`
   | "copier-closed" // no signed-in user may use that copier function
+  | "copier-unavailable" // a visitor's QR code is too old, or its copier is not offered now
+  | "terminal-busy" // somebody else is using the terminal
   | "copier-elsewhere" // the counters of copier `name` are read by another box, `box`
   | "copier-silent" // copier `name` does not answer
   | "copier-codes-lower" // the imported file's counters are below the last readings

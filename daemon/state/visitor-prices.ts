@@ -23,22 +23,25 @@ export interface VisitorPrice {
 /** Anybody can ask for these prices, so the work is bounded. */
 const maxTriedPrinters = 25;
 
+/** Makes up a visitor of a group, or of none if that is empty. */
+export const imagineVisitor = (group: string): User => ({
+  id: "visitor" as UserId,
+  realm: "local",
+  login: "",
+  name: "",
+  limited: true,
+  release: "manual",
+  cards: [],
+  closed: false,
+  visit: "",
+  groups: group === "" ? [] : [group],
+});
+
 export function listVisitorPrices(
   state: StateReader,
   { queue, group }: { readonly queue: Queue; readonly group: string },
 ): VisitorPrice[] {
-  const visitor: User = {
-    id: "visitor" as UserId,
-    realm: "local",
-    login: "",
-    name: "",
-    limited: true,
-    release: "manual",
-    cards: [],
-    closed: false,
-    visit: "",
-    groups: group === "" ? [] : [group],
-  };
+  const visitor = imagineVisitor(group);
   const findRange = (size: VisitorPrice["size"], colorPages: number): PriceRange | undefined => {
     const job = buildTrialJob(visitor.id, queue.name, {
       pages: 1,

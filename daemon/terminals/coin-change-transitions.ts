@@ -1,7 +1,7 @@
 // State transitions for giving change to visitors, whose credit expires soon. Money that a visitor paid at
 // this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
 // for use at the cash desk or for a later print. Pure.
-import { money } from "../domain/money/money.ts";
+import { money, zero } from "../domain/money/money.ts";
 import { spendableCreditOf, type UserSession } from "./job-selection.ts";
 import type { SignedInState, State } from "./states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
@@ -9,9 +9,17 @@ import type { Transition, TransitionTable } from "./transition.ts";
 /** Signs the user out. A visitor with unspent coins gets change first. */
 export function signOutWithChange(turn: Transition, state: SignedInState): State {
   const { coins, ...visit } = state.visit;
+  // Beside a copier, the change is known only once the last page is counted.
+  if (visit.person.guest && visit.copied && coins) return toReceiptState(turn, state.visit);
   const amount = money(Math.min(coins?.amount ?? 0, spendableCreditOf(visit) ?? 0));
   if (!visit.person.guest || amount <= 0) return turn.leave(state);
   return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
+}
+
+/** Closes the slot and the copier, and asks for the visitor's change and receipt. */
+export function toReceiptState(turn: Transition, { coins, copied: _, ...visit }: UserSession): State {
+  const id = turn.request({ name: "settle-visit", user: visit.person.id, paid: coins?.amount ?? zero });
+  return { name: "receipt", visit, id, since: turn.now };
 }
 
 /** Records a visitor's card payment like inserted coins, so that it counts towards their change. */

@@ -12,6 +12,7 @@ import {
   type StateName,
 } from "./states-and-timeouts.ts";
 import type { Transition } from "./transition.ts";
+import { stopCopying } from "./walk-up-transitions.ts";
 
 type CoinInput = InputNamed<"coin" | "give-back" | "given-back" | "copied">;
 
@@ -38,7 +39,7 @@ const busyStates: ReadonlySet<StateName> = new Set<StateName>([
  */
 export function applyCoinInput(turn: Transition, state: State, input: CoinInput): State {
   const current = state.name === "countdown" ? state.under : state;
-  if (!isSignedIn(current)) return state;
+  if (!isSignedIn(current) || current.name === "receipt") return state;
   const touched: UserSession = { ...current.visit, touchedAt: turn.now };
   if (input.name === "copied") {
     const { name: _name, ...copied } = input;
@@ -52,6 +53,7 @@ export function applyCoinInput(turn: Transition, state: State, input: CoinInput)
       visit: { ...touched, coins: { amount, returnable: input.returnable } },
     });
   }
+  if (current.name === "copying") return stopCopying(turn, current);
   const { coins, ...visit } = touched;
   const isDispensingCard = current.name === "card-sale" && current.waiting !== undefined;
   if (!coins?.returnable || isDispensingCard || busyStates.has(current.name))

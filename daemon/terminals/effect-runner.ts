@@ -16,6 +16,7 @@ import type { Log } from "../runtime/log.ts";
 import type { OtherPrinter, Person, PricedOffer, PriceAnswer } from "./job-selection.ts";
 import type { Effect, Input, Problem } from "./states-and-timeouts.ts";
 import type { TerminalService } from "./terminal-service-interface.ts";
+import type { WalkUpService } from "./walk-up-interface.ts";
 
 /**
  * The effects (actions requested by a terminal's state machine) that go to the `TerminalService`. The
@@ -29,6 +30,8 @@ export type ServiceEffect = Exclude<
       | "signed-out"
       | "wake"
       | "give-back"
+      | "begin-walk-up"
+      | "settle-visit"
       | "pay-by-card"
       | "cancel-card"
       | "copy-for"
@@ -176,6 +179,14 @@ export class EffectRunner {
       default:
         return unreachable(effect);
     }
+  }
+
+  beginWalkUp(request: number, walkUp: WalkUpService | undefined): void {
+    this.#request(
+      request,
+      async () => (await walkUp?.begin()) ?? refuse("visits-off"),
+      (id, { user, ...visit }) => ({ name: "walked-up", id, person: toPerson(user), ...visit }),
+    );
   }
 
   noteSignIn(): void {

@@ -1,6 +1,7 @@
 // Draws the job list, a single job and the basket as lines of a text screen. Pure.
 import type { ColorMode } from "../domain/jobs/document.ts";
 import { say } from "../words/index.ts";
+import { insertSentence, missingSentence } from "../words/photocopy-sentences.ts";
 import { alignLeft, alignRight, cellWidth, textColumns, wrapToCells } from "./cell-text.ts";
 import { summarizeOptions } from "./option-text.ts";
 import { payerLines } from "./payer-text.ts";
@@ -21,6 +22,7 @@ import {
   titleText,
   type Viewer,
 } from "./viewer.ts";
+import { wordingOf } from "./walk-up-text.ts";
 import { wayTexts } from "./ways-text.ts";
 
 /**
@@ -54,7 +56,13 @@ export function listLines(screen: ScreenOf<"list">, viewer: Viewer): string[] {
   const { language } = viewer;
   const obstacle = screen.copied?.obstacle;
   const noCopies = obstacle
-    ? ["", ...wrapToCells(say(language, `screen.no-copies.${obstacle}`), textColumns)]
+    ? [
+        "",
+        ...wrapToCells(
+          insertSentence(wordingOf(viewer), screen) ?? say(language, `screen.no-copies.${obstacle}`),
+          textColumns,
+        ),
+      ]
     : [];
   if (screen.jobs === 0) return [...wrapToCells(say(language, "screen.list.none"), textColumns), ...noCopies];
   const { page, pages } = screen;
@@ -125,13 +133,7 @@ export function jobLines(screen: ScreenOf<"job">, viewer: Viewer): string[] {
     ...outlookTexts(viewer, row).flatMap((line) => ["", ...wrapToCells(line, textColumns)]),
     ...(missing === undefined
       ? []
-      : [
-          "",
-          ...wrapToCells(
-            say(language, "screen.missing", { missing: priceText(viewer, missing) }),
-            textColumns,
-          ),
-        ]),
+      : ["", ...wrapToCells(missingSentence(wordingOf(viewer), screen, missing), textColumns)]),
     ...wayTexts(screen, viewer).flatMap((text) => wrapToCells(text, textColumns)),
     ...(repriced && row.price !== undefined
       ? [
@@ -172,13 +174,7 @@ export function basketLines(screen: ScreenOf<"basket">, viewer: Viewer): string[
       : []),
     ...(missing === undefined
       ? []
-      : [
-          "",
-          ...wrapToCells(
-            say(language, "screen.missing", { missing: priceText(viewer, missing) }),
-            textColumns,
-          ),
-        ]),
+      : ["", ...wrapToCells(missingSentence(wordingOf(viewer), screen, missing), textColumns)]),
     ...(covered
       ? wrapToCells(
           say(language, "screen.covered", {

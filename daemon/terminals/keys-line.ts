@@ -5,6 +5,7 @@ import { say } from "../words/index.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
 import { choicesOnPage } from "./states-and-timeouts.ts";
 import { priceText, type Viewer } from "./viewer.ts";
+import { walkUpKeys } from "./walk-up-text.ts";
 
 /**
  * Returns a hint that tells the user to press keypad keys to choose a job. It is for screens that appear
@@ -55,6 +56,9 @@ export function formatKeysLine(screen: Screen, viewer: Viewer): string {
       return basketKeys(screen, viewer);
     case "change":
       return screen.code === undefined && !screen.problem ? "" : say(language, "keys.any");
+    case "copying":
+    case "receipt":
+      return walkUpKeys(screen, viewer);
     case "card-sale":
       if (screen.busy) return "";
       if (screen.login !== undefined) return say(language, "keys.any");

@@ -11,6 +11,7 @@ import type { Money } from "../domain/money/money.ts";
 import type { OptionName } from "../domain/jobs/option-choices.ts";
 import type { RuledChange } from "../domain/jobs/price.ts";
 import type { Purse, PurseStanding } from "../domain/limits/purse.ts";
+import type { CoinValues, CopyOffer } from "../domain/printers/copy-offer.ts";
 import type { Refusal } from "../domain/refusal.ts";
 import type { RuleEffect } from "../domain/limits/rule-effect.ts";
 import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
@@ -21,6 +22,7 @@ import type { StoppedJob } from "./confirmed-job.ts";
 import type { NearestPrinter } from "./job-selection.ts";
 import type { PayerView } from "./payer-choice.ts";
 import type { Problem } from "./states-and-timeouts.ts";
+import type { WalkUpScreen } from "./walk-up-states.ts";
 import type { WayView } from "./ways-out.ts";
 import type { SizeChange } from "../domain/jobs/size-change.ts";
 
@@ -32,6 +34,8 @@ export interface Header {
   readonly debt?: Money;
   /** Coins inserted during this session. */
   readonly coins?: { readonly amount: Money; readonly returnable: boolean };
+  /** Set for a visitor beside a working coin slot. */
+  readonly slot?: CoinValues;
   /** Set if missing credit can be paid by bank card. */
   readonly cards?: true;
   /** Set while the copier beside the terminal is unlocked: the pages copied so far, and their price. */
@@ -155,6 +159,7 @@ interface TerminalPrinters {
 }
 
 export type Screen =
+  | (WalkUpScreen & Header)
   /**
    * The idle screen. `cutOff` is set if the box cannot reach any voting box of the cluster. `sellsCards` is
    * the price at which the # key buys a card.
@@ -164,6 +169,8 @@ export type Screen =
       readonly terminal: TerminalName;
       readonly cutOff?: true;
       readonly sellsCards?: Money;
+      /** Set where people photocopy without an account. */
+      readonly photocopy?: CopyOffer;
     } & TerminalPrinters)
   /** Like "idle", but also names the queue that prints at this terminal. */
   | ({ readonly state: "identify"; readonly queue: QueueName } & TerminalPrinters)

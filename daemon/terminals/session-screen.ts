@@ -33,6 +33,7 @@ import type {
   StateNamed,
   TerminalSession,
 } from "./states-and-timeouts.ts";
+import { buildWalkUpScreen } from "./walk-up-screen.ts";
 
 export const buildScreen = (session: TerminalSession, now: number): Screen =>
   buildStateScreen(session, session.state, now);
@@ -146,6 +147,9 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
         ...defined({ code: state.code, amount: state.amount, problem: state.problem }),
         ...header,
       };
+    case "copying":
+    case "receipt":
+      return buildWalkUpScreen(state, header);
     case "card-sale":
       return { state: "card-sale", ...saleView(state), ...header };
     case "paying":

@@ -14,6 +14,7 @@
 //   basket         4, 5, # and * as in job
 //   payer          after 9 in job or basket, or in list for copies: 1-4 choose who pays · 0 more · * back
 //   paying         after # without enough credit, if bank cards pay here; then releasing
+//   copying        from idle by #, a coin or a phone, without an account: 1-3 bank card · * receipt
 //   releasing      result, or first one of the next three
 //   stopped        1 wait · 2 stop and refund
 //   price-changed  # accept · * leave the job waiting
@@ -61,6 +62,13 @@ import {
 import { applyTouch, isBackKey, priceOtherColor } from "./touch-transitions.ts";
 import { Transition, type TransitionTable } from "./transition.ts";
 import { unlockingMoves } from "./unlock-transitions.ts";
+import {
+  holdsVisitorMoney,
+  receiptMsFor,
+  startCopying,
+  stopCopying,
+  walkUpMoves,
+} from "./walk-up-transitions.ts";
 import { repriceTogether } from "./ways-out.ts";
 
 const transitions: TransitionTable = {
@@ -75,6 +83,7 @@ const transitions: TransitionTable = {
   ...payingMoves,
   ...changeMoves,
   ...saleMoves,
+  ...walkUpMoves,
   ...releasingMoves,
   countdown: {
     // Any keypad key cancels the sign-out countdown. On the job list, and on screens such as messages that
@@ -111,6 +120,7 @@ export function stepSession(
   const turn = new Transition(input.name === "tick" ? withoutTimer(session) : session, now);
   if (input.name === "card") return handleCard(turn, input.number);
   if (input.name === "stay") return finishStep(turn, keepAlive(session.state, now));
+  if (input.name === "photocopy") return finishStep(turn, startCopying(turn, session.state, input));
   if (isCoinInput(input)) return finishStep(turn, applyCoinInput(turn, session.state, input));
   if (applyToBackgroundRuns(turn, input)) return finishStep(turn, session.state);
   const next = repriceTogether(turn, replayTypedAhead(turn, applyInput(turn, session.state, input)));
@@ -124,7 +134,7 @@ export function stepSession(
 function handleCard(turn: Transition, number: string): ReturnType<typeof stepSession> {
   const { session, now } = turn;
   const { state, card } = session;
-  if (isSaleInProgress(state)) return finishStep(turn, state);
+  if (isSaleInProgress(state) || holdsVisitorMoney(state)) return finishStep(turn, state);
   const offeredTo = findPersonAskedForCard(state);
   if (card?.number === number && now - card.at < sameCardMs && (card.lies || !offeredTo))
     return finishStep(turn, state, { number, at: now, lies: true });
@@ -195,6 +205,7 @@ function applyTimeout(turn: Transition, before: State, next: State): State {
   if (before.name === "countdown") {
     if (!isSignedIn(next)) return next;
     if (turn.now < before.until) return { ...before, under: next };
+    if (next.name === "copying") return stopCopying(turn, next);
     return isSale(next) ? cancelSale(turn, next) : turn.leave(next);
   }
   if (!isSignedIn(next)) return next;
@@ -222,6 +233,7 @@ const markActive = (state: SignedInState, now: number): SignedInState => ({
 function inactivityDeadline(state: SignedInState): number | undefined {
   // No inactivity timeout in these states; while paying, the card reader has its own.
   if (state.name === "opening" || state.name === "stopped" || state.name === "paying") return undefined;
+  if (state.name === "receipt" || (state.name === "copying" && state.card)) return undefined;
   if (state.name === "deleting" && state.waiting.length > 0) return undefined;
   if (state.name === "result" && state.automatic && !state.visit.copied && !state.visit.asksCopies)
     return Math.max(state.since, state.visit.touchedAt) + automaticResultMs;
@@ -261,6 +273,10 @@ function deadlineOf(state: State, now: number): number | undefined {
       return state.since + stopGiveUpMs;
     case "paying":
       return state.since + cardPayMs;
+    case "copying":
+      return state.card ? state.card.since + cardPayMs : inactivityDeadline(state);
+    case "receipt":
+      return state.since + receiptMsFor(state);
     case "told":
     case "copy-activity":
     case "list":

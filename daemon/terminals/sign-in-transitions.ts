@@ -12,6 +12,7 @@ import {
   type TerminalKey,
 } from "./states-and-timeouts.ts";
 import { idleState, type Transition, type TransitionTable } from "./transition.ts";
+import { openCopying } from "./walk-up-transitions.ts";
 
 /** Says whether a key is one of 0 to 9. */
 export const isDigit = (key: TerminalKey): boolean => key !== "enter" && key !== "back";
@@ -87,6 +88,7 @@ export const signingInMoves: TransitionTable<
         ? { name: "pin", person, digits: "", touchedAt: turn.now }
         : turn.open(person);
     },
+    "walked-up": (turn, state, input) => (input.id === state.id ? openCopying(turn, input) : state),
     buyer: (turn, state, { id, person, paid }) =>
       id === state.id && state.price !== undefined ? turn.openSale(person, state.price, paid) : state,
     failed: (turn, state, { id, problem }) => {

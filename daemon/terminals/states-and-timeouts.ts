@@ -24,6 +24,7 @@ import type {
 } from "./job-selection.ts";
 import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
 import type { PayerQuestion, Payers } from "./payer-choice.ts";
+import type { WalkUpEffect, WalkUpInput, WalkUpState } from "./walk-up-states.ts";
 
 /**
  * A keypad key: a digit, or one of the two other keys that every keypad has ("enter" and "back"), however
@@ -100,6 +101,7 @@ export type State =
   | { readonly name: "countdown"; readonly under: SignedInState; readonly until: number };
 
 export type SignedInState =
+  | WalkUpState
   | {
       readonly name: "opening";
       readonly visit: UserSession;
@@ -244,6 +246,7 @@ export type StateName = State["name"];
 export type StateNamed<N extends StateName> = Extract<State, { readonly name: N }>;
 
 export type Input =
+  | WalkUpInput
   | { readonly name: "card"; readonly number: string }
   /** A phone or card without a stable number was held to a reader. */
   | { readonly name: "unusable-card"; readonly problem: Problem }
@@ -325,6 +328,7 @@ export type InputName = Input["name"];
 export type InputNamed<N extends InputName> = Extract<Input, { readonly name: N }>;
 
 export type Effect =
+  | WalkUpEffect
   | {
       readonly name: "sign-in-by-card";
       readonly id: number;

@@ -17,6 +17,7 @@ import type { ActivityOwner } from "./activity-search.ts";
 import type { JobAnswer } from "./confirmed-job.ts";
 import type { Payers } from "./payer-choice.ts";
 import type { LongWork } from "../domain/long-work.ts";
+import type { WalkUpService, WalkUpTerminal } from "./walk-up-interface.ts";
 
 /** A terminal's coin slot, while one user is signed in. */
 export interface CoinSlot {
@@ -132,6 +133,11 @@ export interface TerminalService {
   payers?(user: UserId, terminalName: TerminalName): Payers | undefined;
   /** Sets who pays for these held jobs, and stops at the first refusal. */
   choosePayer?(jobs: readonly JobId[], purse: Purse, by: Actor): Promise<Refusal | undefined>;
+  /** Connects a terminal to photocopies without an account, until `detach` is called. */
+  attachWalkUp?(
+    terminalName: TerminalName,
+    terminal: WalkUpTerminal,
+  ): { service: WalkUpService; detach(): void };
   /** Says whether the terminal takes bank card payments. */
   takesCards?(terminalName: TerminalName): boolean;
   /**

@@ -5,14 +5,24 @@ import type { Touch } from "./touch.ts";
 import { defined } from "../domain/defined.ts";
 import type { QueueName, UserId } from "../domain/ids.ts";
 import type { CutOff } from "../domain/boxes/offline-status.ts";
+import type { CopierSessionTotals } from "../domain/printers/copier.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { Clock } from "../runtime/clock.ts";
-import { EffectRunner, type EffectRunnerParts } from "./effect-runner.ts";
+import { EffectRunner, type EffectRunnerParts, toPerson } from "./effect-runner.ts";
+import type { UserSession } from "./job-selection.ts";
 import type { Screen, ScreenOf } from "./screen.ts";
 import { newSession, stepSession } from "./session.ts";
 import { buildScreen } from "./session-screen.ts";
-import type { Effect, Input, TerminalKey, TerminalSession } from "./states-and-timeouts.ts";
+import {
+  type Effect,
+  type Input,
+  isSignedIn,
+  type TerminalKey,
+  type TerminalSession,
+} from "./states-and-timeouts.ts";
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
+import type { WalkUpService } from "./walk-up-interface.ts";
+import { interpretKey, withWaysToPay } from "./walk-up-screen.ts";
 
 export interface TerminalHandle {
   /**
@@ -68,13 +78,15 @@ export const pageMs = 2_500;
 /** Changes are debounced for this long, because they often come in bursts, such as from a run of jobs. */
 const debounceMs = 100;
 
-/** States in which money just paid by bank card might still be spent on printing. */
+/** States in which money just paid by bank card might still be spent on prints or copies. */
 const printingStates: ReadonlySet<TerminalSession["state"]["name"]> = new Set([
   "releasing",
   "stopped",
   "price-changed",
   "question",
   "countdown",
+  "copying",
+  "receipt",
 ] as const);
 
 /**
@@ -112,6 +124,7 @@ class TerminalShell implements TerminalHandle {
   #slot: CoinSlot | undefined;
   #copier: OpenCopier | undefined;
   #payment: { done(): Promise<void> } | undefined;
+  readonly #walkUp: WalkUpService | undefined;
   readonly #unfollowOffers: () => void;
 
   constructor(parts: TerminalParts) {
@@ -125,9 +138,18 @@ class TerminalShell implements TerminalHandle {
       },
     );
     this.#session = newSession(parts.terminal.name, parts.terminal.printers);
+    const walkUp = parts.service.attachWalkUp?.(parts.terminal.name, {
+      user: () => this.#visit?.person.id,
+      offerChanged: () => this.#publishScreen(),
+      resume: () => this.#dispatch({ name: "photocopy" }),
+      admit: (user) => this.#dispatch({ name: "photocopy", person: toPerson(user) }),
+      giveBack: () => this.giveBack(),
+    });
+    this.#walkUp = walkUp?.service;
     this.#lastScreen = JSON.stringify(this.screen());
     this.#shownAt = parts.clock.monotonic();
     const unfollow = [
+      walkUp?.detach,
       parts.cutOff.follow(() => this.#publishScreen()),
       parts.service.followSales?.(() => this.#publishScreen()),
     ];
@@ -149,9 +171,8 @@ class TerminalShell implements TerminalHandle {
     // A card that still waits in the inbox is not counted in `#cards` yet, so wait for it.
     if (this.#inbox.some(({ name }) => name === "card")) await this.#effects.settled();
     if (cards !== this.#cards) return;
-    const { sellsCards: price } = this.#offers();
-    const buys = key === "enter" && this.#session.state.name === "idle" && price !== undefined;
-    this.#dispatch(buys ? { name: "buy-card", price } : { name: "key", key });
+    for (const input of interpretKey(key, this.#session.state, this.screen(), this.#walkUp?.offer))
+      this.#dispatch(input);
     await this.#effects.settled();
   }
 
@@ -196,7 +217,15 @@ class TerminalShell implements TerminalHandle {
 
   screen(): Screen {
     const screen = buildScreen(this.#session, this.#parts.clock.monotonic());
-    return screen.state === "idle" ? { ...screen, ...this.#offers() } : screen;
+    const slot = this.#visit?.person.guest ? this.#walkUp?.coins : undefined;
+    const shown = screen.state === "idle" ? { ...screen, ...this.#offers() } : screen;
+    return withWaysToPay(shown, this.#walkUp?.offer, slot);
+  }
+
+  get #visit(): UserSession | undefined {
+    const { state } = this.#session;
+    const current = state.name === "countdown" ? state.under : state;
+    return isSignedIn(current) ? current.visit : undefined;
   }
 
   /** A box that is cut off sells no cards, because the other boxes would not know the new cards' accounts. */
@@ -255,7 +284,7 @@ class TerminalShell implements TerminalHandle {
       this.#isDispatching = false;
     }
     if (this.#effects.isPricing) return;
-    this.#endPayment();
+    if (!printingStates.has(this.#session.state.name)) void this.#endPayment();
     this.#publishScreen();
   }
 
@@ -292,7 +321,7 @@ class TerminalShell implements TerminalHandle {
           backAsked: () => this.giveBack(),
         });
         this.#copier = this.#parts.service.openCopier?.(effect.user, this.#parts.terminal.name, (totals) =>
-          this.#dispatch({ name: "copied", ...totals }),
+          this.#noteCopies(totals),
         );
         this.#unfollow = this.#parts.service.follow(effect.user, () => {
           this.#cancelChange ??= this.#parts.clock.after(debounceMs, () => {
@@ -305,6 +334,10 @@ class TerminalShell implements TerminalHandle {
       }
       case "signed-out":
         return this.#endSignIn();
+      case "begin-walk-up":
+        return this.#effects.beginWalkUp(effect.id, this.#walkUp);
+      case "settle-visit":
+        return void this.#settleVisit(effect);
       case "copy-for":
         return this.#copier?.copyFor(effect.activity);
       case "pay-copies-by":
@@ -336,9 +369,24 @@ class TerminalShell implements TerminalHandle {
     }
   }
 
+  /** A card reader does not wait for long, so its sale ends with the first copy that it pays for. */
+  #noteCopies(totals: CopierSessionTotals): void {
+    const hasSpent = totals.amount > (this.#visit?.copied?.amount ?? 0);
+    this.#dispatch({ name: "copied", ...totals });
+    if (hasSpent && this.#payment && this.#session.state.name === "copying")
+      void this.#walkUp?.bookCopies().then(() => this.#endPayment());
+  }
+
+  async #settleVisit({ id, user, paid }: Extract<Effect, { name: "settle-visit" }>): Promise<void> {
+    this.#closeDevices();
+    const ending = await this.#walkUp?.settle({ user, paid, endCardPayment: () => this.#endPayment() });
+    this.#dispatch({ name: "settled", id, ending: ending ?? {} });
+  }
+
   async #payByCard({ id, user, amount }: Extract<Effect, { name: "pay-by-card" }>): Promise<void> {
     const { service, terminal, log } = this.#parts;
     try {
+      if (this.#payment) await this.#endPayment();
       const paid = (await service.payByCard?.(user, amount, terminal.name)) ?? refuse("card-not-paid");
       if (isRefusal(paid)) return this.#dispatch({ name: "failed", id, problem: paid });
       this.#payment = paid;
@@ -352,23 +400,28 @@ class TerminalShell implements TerminalHandle {
   /**
    * Tells the bank card reader the outcome of a payment, once nothing more can be printed with that payment.
    */
-  #endPayment(): void {
+  async #endPayment(): Promise<void> {
     const payment = this.#payment;
-    if (!payment || printingStates.has(this.#session.state.name)) return;
     this.#payment = undefined;
-    payment.done().catch((error: unknown) => this.#parts.log.warn("a card payment did not end", { error }));
+    await payment
+      ?.done()
+      .catch((error: unknown) => this.#parts.log.warn("a card payment did not end", { error }));
   }
 
   #endSignIn(): void {
     this.#signInToken = Symbol("visit");
     this.#unfollow();
     this.#unfollow = () => undefined;
+    this.#closeDevices();
+    this.#cancelChange?.();
+    this.#cancelChange = undefined;
+  }
+
+  #closeDevices(): void {
     this.#slot?.end();
     this.#slot = undefined;
     this.#copier?.end();
     this.#copier = undefined;
-    this.#cancelChange?.();
-    this.#cancelChange = undefined;
   }
 
   #publishScreen(): void {
@@ -390,7 +443,10 @@ class TerminalShell implements TerminalHandle {
     if (
       this.#followers.size === 0 ||
       this.#closed ||
-      (state.name === "idle" && background.length === 0 && this.#parts.cutOff.since() === undefined)
+      (state.name === "idle" &&
+        background.length === 0 &&
+        !this.#walkUp?.offer &&
+        this.#parts.cutOff.since() === undefined)
     )
       return;
     const left = pageMs - ((this.#parts.clock.monotonic() - this.#shownAt) % pageMs);

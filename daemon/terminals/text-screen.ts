@@ -1,5 +1,6 @@
 // Draws a screen as lines of at most 80 columns, for `quoin terminal`. Displays with two lines of 16 use
 // `daemon/terminals/two-line-display.ts`. Pure.
+import { insertSentence } from "../words/photocopy-sentences.ts";
 import { restOfferSentences, restWarnings } from "../words/rest.ts";
 import { payerLines, payerQuestionLines } from "./payer-text.ts";
 import { unreachable } from "../domain/bug.ts";
@@ -35,6 +36,7 @@ import {
   titleText,
   type Viewer,
 } from "./viewer.ts";
+import { walkUpLines, wordingOf } from "./walk-up-text.ts";
 
 /** Draws a screen as lines: the heading, the body, and last the meaning of the keys. */
 export function drawTextScreen(screen: Screen, viewer: Viewer): string[] {
@@ -102,7 +104,7 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
   const text = (sentence: string): string[] => wrapToCells(sentence, textColumns);
   switch (screen.state) {
     case "idle":
-      return idleLines(screen, viewer);
+      return [...idleLines(screen, viewer), ...walkUpLines(screen, viewer)];
     case "identify":
       return [
         ...text(say(language, "screen.identify", { queue: sanitizeText(screen.queue) })),
@@ -115,8 +117,9 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
       return text(say(language, "screen.checking"));
     case "pin":
       return pinLines(screen, viewer);
-    case "message":
     case "notice":
+      return text(insertSentence(wordingOf(viewer), screen) ?? problemText(viewer, screen.problem));
+    case "message":
       return text(problemText(viewer, screen.problem));
     case "opening":
       return text(say(language, "screen.opening", { person: sanitizeText(screen.person) }));
@@ -143,6 +146,9 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
       return payerQuestionLines(screen, viewer);
     case "change":
       return text(changeText(screen, viewer));
+    case "copying":
+    case "receipt":
+      return walkUpLines(screen, viewer);
     case "card-sale":
       return text(saleText(screen, viewer));
     case "paying":

@@ -6,6 +6,7 @@ import { type Money, money } from "../domain/money/money.ts";
 import { say } from "../words/index.ts";
 import { refusedPriceKey } from "../words/missing-price.ts";
 import { exceedOfferTogether, offerSentences, priceOrOfferedText } from "../words/offered-pages.ts";
+import { insertSentence } from "../words/photocopy-sentences.ts";
 import { restSentences } from "../words/rest.ts";
 import { effectSentences } from "../words/rule-effect.ts";
 import { padColumns, toPlainSpaces, truncateToCells, wrapToCells } from "./cell-text.ts";
@@ -28,6 +29,7 @@ import {
 } from "./viewer.ts";
 import { amountPage, creditPages, sentencePages, type TwoLines } from "./two-line-pages.ts";
 import { printingPages, resultPages } from "./two-line-printing.ts";
+import { missingPages, walkUpPages, wordingOf } from "./walk-up-text.ts";
 import { wayTexts } from "./ways-text.ts";
 import { listOtherOmissions, sizeSentences } from "../words/size-change.ts";
 
@@ -46,6 +48,7 @@ const fitLine = (line: string): string => toPlainSpaces(truncateToCells(line, pa
 
 const idlePages = (screen: ScreenOf<"idle">, viewer: Viewer): TwoLines[] => [
   [say(viewer.language, "pad.idle.1"), say(viewer.language, "pad.idle.2")],
+  ...walkUpPages(screen, viewer),
   ...(screen.cutOff ? sentencePages(say(viewer.language, "pad.idle.cut-off")) : []),
   ...(screen.sellsCards === undefined
     ? []
@@ -102,6 +105,9 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
         ...sentencePages(changeText(screen, viewer)),
         ...(screen.code === undefined ? [] : [[screen.code, ""] as const]),
       ];
+    case "copying":
+    case "receipt":
+      return walkUpPages(screen, viewer);
     case "card-sale":
       return salePages(screen, viewer);
     case "paying":
@@ -163,9 +169,9 @@ function questionPages(screen: ScreenOf<"question">, viewer: Viewer): TwoLines[]
   return [...sentencePages(questionText(screen, viewer)), ...(choices ?? [yesOrNo])];
 }
 
-const noticePages = ({ problem, jobs }: ScreenOf<"notice">, viewer: Viewer): TwoLines[] => [
-  ...sentencePages(problemText(viewer, problem)),
-  [say(viewer.language, "pad.back"), jobs > 0 ? say(viewer.language, "pad.list.2") : ""],
+const noticePages = (screen: ScreenOf<"notice">, viewer: Viewer): TwoLines[] => [
+  ...sentencePages(insertSentence(wordingOf(viewer), screen) ?? problemText(viewer, screen.problem)),
+  [say(viewer.language, "pad.back"), screen.jobs > 0 ? say(viewer.language, "pad.list.2") : ""],
 ];
 
 function numberPage(screen: ScreenOf<"copies" | "pages">, { language }: Viewer): TwoLines {
@@ -298,7 +304,11 @@ function listPages(screen: ScreenOf<"list">, viewer: Viewer): TwoLines[] {
   const { language } = viewer;
   const credit = creditPages(screen, viewer);
   const obstacle = screen.copied?.obstacle;
-  const noCopies = obstacle ? sentencePages(say(language, `screen.no-copies.${obstacle}`)) : [];
+  const noCopies = obstacle
+    ? sentencePages(
+        insertSentence(wordingOf(viewer), screen) ?? say(language, `screen.no-copies.${obstacle}`),
+      )
+    : [];
   if (screen.jobs === 0)
     return [[say(language, "pad.list.none"), say(language, "pad.leave")], ...noCopies, ...credit];
   return [
@@ -355,9 +365,7 @@ function jobPages(screen: ScreenOf<"job">, viewer: Viewer): TwoLines[] {
       ? sentencePages(say(language, "print-approval.ask.key"))
       : []),
     ...(row.lock ? [[say(language, `pad.secret.${row.lock}`), say(language, "pad.locked")] as const] : []),
-    ...(missing === undefined
-      ? []
-      : [amountPage(say(language, screen.cards ? "pad.by-card" : "pad.missing"), missing, viewer)]),
+    ...missingPages(screen, screen.cards ? "pad.by-card" : "pad.missing", viewer),
     ...wayTexts(screen, viewer).flatMap(sentencePages),
     ...(row.owner ? [] : [[say(language, "pad.copies"), String(options.copies)] as const]),
     ...(options.color
@@ -396,7 +404,7 @@ function basketPages(screen: ScreenOf<"basket">, viewer: Viewer): TwoLines[] {
   };
   return [
     ...(screen.repriced ? [amountPage(say(language, "pad.repriced"), screen.total, viewer)] : []),
-    ...(missing === undefined ? [] : [amountPage(say(language, "pad.missing"), missing, viewer)]),
+    ...missingPages(screen, "pad.missing", viewer),
     ...sizeWarningPages(rows, viewer),
     ...(exceedOfferTogether(rows) ? sentencePages(say(language, "offer.together")) : []),
     ...outlooks.filter(

@@ -235,6 +235,8 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
     more: { purse: ["purse"], "cut-off": ["cutOff", "total"], effect: ["effect", "total"], total: ["total"] },
   },
   "copier-closed": conflict,
+  "copier-unavailable": conflict,
+  "terminal-busy": conflict,
   "copier-elsewhere": { ...conflict, more: { named: ["name", "box"] } },
   "copier-silent": { ...temporary, more: { named: ["name"] } },
   "copier-codes-lower": conflict,

@@ -426,6 +426,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     paymentDevices: noPaymentDevices,
     printers: createFakePrinters(fake, moved, accounting, clock),
     ...stubSiteServices(clock),
+    walkUps: { at: () => undefined },
     terminals: createFakeTerminals(fake.typed, accounting),
     status: () => ({
       box,

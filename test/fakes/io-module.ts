@@ -10,6 +10,8 @@ export interface FakeIoModule {
   isOpen(output?: number): boolean;
   /** Sends pulses to an input; the module counts them itself. */
   pulse(pulses: number, input?: number): void;
+  /** Takes the module off the network until the promise resolves. It keeps its relays and goes on counting. */
+  unplugDuring(outage: Promise<unknown>): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -17,23 +19,31 @@ export async function startModule(): Promise<FakeIoModule> {
   const port = await freePort();
   const counts = new Map<number, number>();
   const outputs = new Map<number, boolean>();
-  const server = new ServerTCP(
-    {
-      // Each input's counter takes two registers, starting at 0x10, high word first.
-      getInputRegister: (at: number) => {
-        const count = counts.get((at - 0x10) >> 1) ?? 0;
-        return at % 2 === 0 ? count >>> 16 : count & 0xffff;
+  const listen = (): ServerTCP =>
+    new ServerTCP(
+      {
+        // Each input's counter takes two registers, starting at 0x10, high word first.
+        getInputRegister: (at: number) => {
+          const count = counts.get((at - 0x10) >> 1) ?? 0;
+          return at % 2 === 0 ? count >>> 16 : count & 0xffff;
+        },
+        getCoil: (at: number) => outputs.get(at) ?? false,
+        setCoil: (at: number, isOn: boolean) => void outputs.set(at, isOn),
       },
-      getCoil: (at: number) => outputs.get(at) ?? false,
-      setCoil: (at: number, isOn: boolean) => void outputs.set(at, isOn),
-    },
-    { host: "127.0.0.1", port, unitID: 1 },
-  );
+      { host: "127.0.0.1", port, unitID: 1 },
+    );
+  let server = listen();
+  const close = (): Promise<void> => new Promise((resolve) => server.close(() => resolve()));
   await once(server, "initialized");
   return {
     address: `127.0.0.1:${port}`,
     isOpen: (output = 0) => outputs.get(output) ?? false,
     pulse: (pulses, input = 0) => void counts.set(input, (counts.get(input) ?? 0) + pulses),
-    close: () => new Promise((resolve) => server.close(() => resolve())),
+    unplugDuring: async (outage) => {
+      await Promise.all([close(), outage]);
+      server = listen();
+      await once(server, "initialized");
+    },
+    close,
   };
 }

@@ -12,7 +12,7 @@ export const kioskShots: readonly Shot[] = [
   {
     name: "kiosk-idle",
     as: "kiosk",
-    see: ({ page, say }) => page.getByRole("heading", { name: say("kiosk.card") }).waitFor(),
+    see: ({ page, say }) => page.getByRole("heading", { name: say("photocopy.have-card") }).waitFor(),
   },
   {
     name: "kiosk-help",

@@ -27,13 +27,15 @@ export function KioskHeader({
   return (
     <header className={head.head}>
       <EstablishmentLogo />
-      {"person" in screen && screen.person !== "" ? (
+      {screen.state === "copying" ? (
+        <span className={head.who}>{say("photocopy.title")}</span>
+      ) : "person" in screen && screen.person !== "" ? (
         <UserSummary screen={isCopierShown(screen) ? { ...screen, copied: undefined } : screen} />
       ) : (
         <TerminalSummary view={view} />
       )}
       <div className={head.tools}>
-        {"coins" in screen && <CoinReturnButton coins={screen.coins} />}
+        {"coins" in screen && screen.state !== "copying" && <CoinReturnButton coins={screen.coins} />}
         <HelpToggle state={help} />
         <LanguageButtons />
         {simulation && (

@@ -11,6 +11,7 @@ import {
 } from "@tabler/icons-react";
 import { useContext } from "react";
 import { isWhollyOffered } from "../../daemon/words/offered-pages.ts";
+import { insertSentence } from "../../daemon/words/photocopy-sentences.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import phone from "./code.module.css";
@@ -144,7 +145,7 @@ export function EmptyList({
           </Heading>
           <p className={css.text}>
             {copied?.obstacle
-              ? say(`screen.no-copies.${copied.obstacle}`)
+              ? (insertSentence({ say, money }, screen) ?? say(`screen.no-copies.${copied.obstacle}`))
               : say(copied ? copierHint : "kiosk.list.none.hint")}
           </p>
         </div>

@@ -1,5 +1,6 @@
 // Transitional kiosk screens: loading the user's jobs, a message from the box, or an error.
 import { IconArrowRight, IconCheck, IconClock, IconInfoCircle } from "@tabler/icons-react";
+import { insertSentence } from "../../daemon/words/photocopy-sentences.ts";
 import { callApi } from "../shared/api.ts";
 import {
   ButtonBar,
@@ -28,10 +29,10 @@ export function OpeningScreen({ screen }: { readonly screen: ScreenOf<"opening">
 
 /** Screen that shows a problem, with a button to continue. */
 export function NoticeScreen({ screen }: { readonly screen: ScreenOf<"notice"> }) {
-  const { problem } = useJobWording();
+  const wording = useJobWording();
   return (
     <>
-      <ProblemBody>{problem(screen.problem)}</ProblemBody>
+      <ProblemBody>{insertSentence(wording, screen) ?? wording.problem(screen.problem)}</ProblemBody>
       <ButtonBar>
         <ContinueButton />
       </ButtonBar>

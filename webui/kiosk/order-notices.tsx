@@ -1,4 +1,6 @@
 // What a user must read before the green key, and the key that leads on where the green one cannot.
+import { missingSentence } from "../../daemon/words/photocopy-sentences.ts";
+import { AmountDue } from "./amounts.tsx";
 import { exceedOfferTogether } from "../../daemon/words/offered-pages.ts";
 import { whereToPaySentence } from "../../daemon/words/release-steps.ts";
 import { type JobWording, useJobWording } from "./job-wording.ts";
@@ -13,7 +15,7 @@ export function listWarnings(screen: OrderScreen, wording: JobWording): string[]
   const { say, money, problem, title, offer, language } = wording;
   if (!screen.order) return [];
   const { rows, missing, count, total, repriced } = screen.order;
-  const ways = screen.state === "job" && !screen.cards ? (screen.ways ?? []) : [];
+  const ways = screen.state === "job" && !screen.cards && !screen.slot ? (screen.ways ?? []) : [];
   // The list names a cheaper printer in the document's own row.
   const withoutHint = ({ nearest, ...row }: ListRow): ListRow =>
     nearest && (screen.state !== "list" || row.stopped || row.refusal) ? { ...row, nearest } : row;
@@ -21,7 +23,7 @@ export function listWarnings(screen: OrderScreen, wording: JobWording): string[]
     ...rows.map(
       (row) => row.refusal && `${rows.length > 1 ? `${title(row.title)} · ` : ""}${problem(row.refusal)}`,
     ),
-    missing !== undefined && say("screen.missing", { missing: money(missing) }),
+    missing !== undefined && missingSentence(wording, screen, missing),
     missing !== undefined &&
       count > 0 &&
       say("screen.covered", { n: count, of: rows.length, total: money(total) }),
@@ -46,6 +48,10 @@ interface OrderNoticesProps {
 
 export function OrderNotices({ screen, remarks = [], showRemedies }: OrderNoticesProps) {
   const warnings = listWarnings(screen, useJobWording());
+  const { slot, order, cards, credit = 0 } = screen;
+  const hasRoom = screen.state === "list" && screen.jobs === 1 && warnings.length === 1 && !cards;
+  if (slot && order?.missing && hasRoom)
+    return <AmountDue missing={order.missing} credit={credit} slot={slot} />;
   const sentences = [...new Set([...warnings, ...remarks])];
   return (
     <div className={tiles.notices} role="status">

@@ -33,6 +33,10 @@ const paymentHelp: Help = {
   sentences: ["kiosk.help.paying.1", "kiosk.help.paying.2"],
   place: "at-the-printer#printing",
 };
+const photocopyHelp: Help = {
+  sentences: ["kiosk.help.photocopy.1", "kiosk.help.photocopy.2"],
+  place: "at-the-printer#photocopy",
+};
 const cardSaleHelp: Help = {
   sentences: ["kiosk.help.card-sale.1", "kiosk.help.card-sale.2"],
   place: "at-the-printer#card",
@@ -73,6 +77,8 @@ export const kioskHelp: Readonly<Record<Exclude<KioskScreen["state"], "countdown
   basket: optionsHelp,
   paying: paymentHelp,
   change: paymentHelp,
+  copying: photocopyHelp,
+  receipt: photocopyHelp,
   "card-sale": cardSaleHelp,
   deleting: optionsHelp,
   notice: optionsHelp,

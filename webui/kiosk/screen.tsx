@@ -7,9 +7,13 @@ import { SignInScreen } from "./start-screen.tsx";
 const SessionScreen = lazyComponent(() => import("./session-screen.tsx").then((file) => file.default), {
   early: true,
 });
+const CopyingScreen = lazyComponent(() => import("./photocopy.tsx").then((file) => file.CopyingScreen));
+const ReceiptScreen = lazyComponent(() => import("./receipt.tsx").then((file) => file.ReceiptScreen));
 
 export function CurrentScreen({ screen, view }: { readonly screen: KioskScreen; readonly view: KioskView }) {
   if (screen.state === "countdown") return <CurrentScreen screen={screen.under} view={view} />;
+  if (screen.state === "copying") return <CopyingScreen screen={screen} />;
+  if (screen.state === "receipt") return <ReceiptScreen screen={screen} />;
   return isSignInState(screen) ? (
     <SignInScreen screen={screen} portal={view.portal} />
   ) : (

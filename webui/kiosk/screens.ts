@@ -6,7 +6,10 @@ export type ScreenOf<S extends KioskScreen["state"]> = Extract<KioskScreen, { re
 export type ListRow = ScreenOf<"list">["rows"][number];
 export type Order = NonNullable<ScreenOf<"list">["order"]>;
 export type Remedy = NonNullable<ScreenOf<"job">["ways"]>[number];
-export type SessionState = Extract<KioskScreen, { readonly person: string }>;
+export type SessionState = Exclude<
+  Extract<KioskScreen, { readonly person: string }>,
+  ScreenOf<"copying" | "receipt">
+>;
 export type EndedJob = ScreenOf<"result">["ended"][number];
 export type Problem = ScreenOf<"message">["problem"];
 

@@ -26,8 +26,12 @@ export function SessionKeys(props: SessionKeysProps) {
   const { state } = screen;
   const starLeaves =
     state === "list" ? screen.chosen === 0 : ["releasing", "stopped", "result"].includes(state);
+  const change = screen.slot && screen.order ? Math.min(screen.coins?.amount ?? 0, screen.credit ?? 0) : 0;
   return (
-    <KeyBar badge={starLeaves ? "*" : undefined}>
+    <KeyBar
+      note={change > 0 ? wording.say("photocopy.returns", { amount: wording.money(change) }) : undefined}
+      badge={starLeaves ? "*" : undefined}
+    >
       <PrinterKey {...props} />
       <TouchButton
         className={frame.key}

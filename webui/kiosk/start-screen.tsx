@@ -1,7 +1,7 @@
 // Sign-in screen: explains how to print here and takes a card or a code. The keypad stays in place from the
 // first digit to the PIN.
-import { IconArrowRight, IconCoins, IconId, IconKeyboard } from "@tabler/icons-react";
-import { useState } from "react";
+import { IconArrowLeft, IconArrowRight, IconCoins, IconId, IconKeyboard } from "@tabler/icons-react";
+import { useEffect, useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import phone from "./code.module.css";
 import { Emblem, KeyButton, Spinner, TouchButton, WarningEmblem } from "./controls.tsx";
@@ -22,6 +22,10 @@ const ProblemText = lazyComponent(() => import("./problem-text.tsx").then((file)
   early: true,
 });
 const LoginScreen = lazyComponent(() => import("./login.tsx").then((file) => file.default));
+const WelcomeScreen = lazyComponent(() => import("./welcome.tsx").then((file) => file.default));
+
+/** The keypad gives way to the welcome screen again when nobody has typed for this long. */
+const keypadMs = 20_000;
 
 export function SignInScreen({ screen, portal }: { readonly screen: SignInState; readonly portal: string }) {
   const { state } = screen;
@@ -36,17 +40,41 @@ export function SignInScreen({ screen, portal }: { readonly screen: SignInState;
     setTypedBefore(typing);
     setTypingLogin(false);
   }
+  const [wantsKeypad, setWantsKeypad] = useState(false);
+  useEffect(() => {
+    if (!wantsKeypad || isTypingLogin || state !== "idle") return;
+    const timer = window.setTimeout(() => setWantsKeypad(false), keypadMs);
+    return () => window.clearTimeout(timer);
+  }, [wantsKeypad, isTypingLogin, state]);
+  const buyCard = state === "idle" && screen.sellsCards !== undefined && (
+    <KeyButton keys="#" icon={IconCoins} label={say("kiosk.buy-card")} />
+  );
   if (typing && isTypingLogin)
     return <LoginScreen key={typing} afterCard={afterCard} done={() => setTypingLogin(false)} />;
+  if (state === "idle" && screen.photocopy && !wantsKeypad)
+    return (
+      <WelcomeScreen
+        offer={screen.photocopy}
+        portal={portal}
+        buyCard={buyCard}
+        showKeypad={() => setWantsKeypad(true)}
+      >
+        {screen.behind && <BackgroundJobs behind={screen.behind} />}
+        <StoppedPrinters />
+      </WelcomeScreen>
+    );
   return (
     <div className={door.door}>
       <div className={door.aside}>
         <SignInPrompt screen={screen} />
-        {state === "idle" && screen.sellsCards !== undefined && (
-          <KeyButton keys="#" icon={IconCoins} label={say("kiosk.buy-card")} />
-        )}
+        {!wantsKeypad && buyCard}
         {typing && <LoginButton label={say(`kiosk.${typing}`)} act={() => setTypingLogin(true)} />}
-        {isWaitingForUser && <PortalLink portal={portal} />}
+        {isWaitingForUser &&
+          (wantsKeypad ? (
+            <KeyButton icon={IconArrowLeft} label={say("kiosk.back")} act={() => setWantsKeypad(false)} />
+          ) : (
+            <PortalLink portal={portal} />
+          ))}
       </div>
       <Keypad
         disabled={state === "checking"}

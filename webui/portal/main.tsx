@@ -1,6 +1,7 @@
 // Entry point of the user portal. Four of its pages need no session: adding a printer, trusting the box's
 // certificate, guest printing, and the link of a slip.
 
+import { findCopierTicket } from "./copier-ticket.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
 import { renderApp } from "../shared/root.tsx";
 import { relayServiceProof } from "../shared/service-proof.ts";
@@ -13,6 +14,14 @@ const VisitStartPage = lazySection(
   () => import("./visit-start.tsx").then((file) => file.VisitStartPage),
   640,
 );
+const VisitCopierPage = lazySection(
+  () => import("./visit-copier.tsx").then((file) => file.VisitCopierPage),
+  640,
+);
+const VisitReceiptPage = lazySection(
+  () => import("./visit-receipt.tsx").then((file) => file.VisitReceiptPage),
+  640,
+);
 const TrustPage = lazySection(() => import("./trust.tsx").then((file) => file.TrustPage), 640);
 const AddPrinterPage = lazySection(
   () => import("./add-printer.tsx").then((file) => file.AddPrinterPage),
@@ -21,15 +30,21 @@ const AddPrinterPage = lazySection(
 
 const WelcomePage = lazySection(() => import("./welcome.tsx").then((file) => file.WelcomePage), 640);
 
+function GuestPage() {
+  if (location.search === "?receipt") return <VisitReceiptPage />;
+  if (findCopierTicket() !== undefined) return <VisitCopierPage />;
+  return (
+    <SignedIn start={VisitStartPage}>
+      <VisitPage />
+    </SignedIn>
+  );
+}
+
 const pages = {
   add: <AddPrinterPage />,
   trust: <TrustPage />,
   welcome: <WelcomePage />,
-  guest: (
-    <SignedIn start={VisitStartPage}>
-      <VisitPage />
-    </SignedIn>
-  ),
+  guest: <GuestPage />,
   my: (
     <SignedIn>
       <Portal />

@@ -5,10 +5,17 @@ import { ActionButton } from "../shared/buttons.tsx";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-export function LeftoverCredit({ spendable }: { readonly spendable: number }) {
+interface Props {
+  readonly spendable: number;
+  /** Set where the credit can still be used, so that the voucher is not the next step. */
+  readonly isAside?: boolean;
+}
+
+export function LeftoverCredit({ spendable, isAside = false }: Props) {
   const { say, money } = useWords();
   const createVoucher = useApiAction("POST /api/v1/me/visit/voucher", {});
-  if (spendable === 0 && !createVoucher.data) return <Text ta="center">{say("visit.hint")}</Text>;
+  if (spendable === 0 && !createVoucher.data)
+    return isAside ? null : <Text ta="center">{say("visit.hint")}</Text>;
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="md" ta="center" component="section">
       <Stack gap="sm">
@@ -23,7 +30,7 @@ export function LeftoverCredit({ spendable }: { readonly spendable: number }) {
         ) : (
           <>
             <Text>{say("visit.left", { amount: money(spendable) })}</Text>
-            <ActionButton action={createVoucher} variant="filled" size="md">
+            <ActionButton action={createVoucher} variant={isAside ? "default" : "filled"} size="md">
               {say("visit.left.keep")}
             </ActionButton>
           </>

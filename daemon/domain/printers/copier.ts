@@ -215,6 +215,10 @@ export interface CopierSessionTotals {
   /** Set if the copies cost nothing so far because they are offered. */
   readonly offered?: true;
   readonly obstacle?: CopyObstacle;
+  /** For a visitor: the credit that remains after these copies. */
+  readonly left?: Money;
+  /** For a visitor: what the credit lacks for the copier to open. */
+  readonly missing?: Money;
 }
 
 /** The uses of a copier that are counted. */

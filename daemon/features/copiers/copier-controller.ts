@@ -1,33 +1,27 @@
 // Controls one copier that stands next to a terminal of this box. Polls the copier's counters, unlocks the
 // copier for the signed-in user, and records the pages made in the ledger.
 import type { Purse } from "../../domain/limits/purse.ts";
-import {
-  type CopierFunction,
-  type CopierTerms,
-  type CopyObstacle,
-  controlOf,
-} from "../../domain/printers/copier.ts";
+import { type CopierFunction, controlOf } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
-import type { Query } from "../../state/queries.ts";
-import { findCopyObstacle, listAffordableFunctions } from "./allowed-functions.ts";
+import { listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
 import { addListedCodes, applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
-import { type CopierRecord, endOpenSessions, type UnbookedPages } from "./copier-state-file.ts";
+import { type CopierRecord, endOpenSessions } from "./copier-state-file.ts";
 import { areCountsEqual, type Counts } from "./counts.ts";
-import { tallySides } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
-import { jobGapMs, PageBooking, type PageBookingParts } from "./page-booking.ts";
+import { jobGapMs, PageBooking } from "./page-booking.ts";
 import {
-  type ActiveSession,
-  addBookedPages,
-  type CopierUser,
-  copiesOf,
-  sumSession,
-} from "./session-totals.ts";
+  reportIfChanged,
+  reportTotals,
+  standingOf,
+  type StandingParts,
+  termsOf,
+} from "./session-standing.ts";
+import { type ActiveSession, addBookedPages, type CopierUser } from "./session-totals.ts";
 import { filterUnsettledSessions } from "./sessions.ts";
 import { computeSlice, SliceKeeper } from "./slice-keeper.ts";
 import { updateStall } from "./stalls.ts";
@@ -42,14 +36,11 @@ export interface CopierSessionHandle {
   end(): void;
 }
 
-export interface CopierPointParts extends PageBookingParts {
-  readonly meter: CopierMeter;
+export interface CopierPointParts extends StandingParts {
   /** Says whether the same machine is printing a job now. */
   readonly isPrinting: () => boolean;
   /** Says whether the machine is known to have stopped, as with a jam or without paper. */
   readonly isStopped?: () => boolean;
-  /** Replaces the state's own answer, which knows nothing of silent boxes or of other copiers' unbooked pages. */
-  readonly queryTerms?: (query: Query<"copier-terms">) => CopierTerms | undefined;
 }
 
 /**
@@ -237,6 +228,21 @@ export class CopierPoint {
     if (this.record.unbooked.length > 0) await this.#enqueue(() => this.#booking.bookAll());
   }
 
+  /** Reads and books now. Resolves to whether the copier has made, and the box has charged, a user's last page. */
+  settle(user: UserId): Promise<boolean> {
+    return this.#enqueue(async () => {
+      await this.#poll();
+      const sessions = filterUnsettledSessions(
+        this.record.visits,
+        this.#processedAt,
+        this.#parts.meter.lateMs,
+      );
+      if ([...sessions, ...this.record.unbooked].some((each) => each.user === user)) return false;
+      await this.#slices.free(user);
+      return true;
+    });
+  }
+
   /** Runs operations one at a time, because each reads and updates the same record. */
   #enqueue<T>(action: () => Promise<T>): Promise<T> {
     const done = this.#queue.then(action);
@@ -244,6 +250,11 @@ export class CopierPoint {
       this.#parts.log.warn("a copier was not followed", { copier: this.#name, error }),
     );
     return done;
+  }
+
+  /** The session, once it has begun. Until then the terminal must not say that the copier is open. */
+  get #openSession(): ActiveSession | undefined {
+    return this.#begun === this.#session ? this.#session : undefined;
   }
 
   get #name(): string {
@@ -282,7 +293,7 @@ export class CopierPoint {
       const isLong = this.#parts.clock.now() - this.#processedAt >= maxSettleMs;
       if (isStill || isLong || this.#parts.meter.open) await this.#processCounts(counts);
       await this.#updateLock();
-      if (this.#findObstacle() !== this.#session?.obstacle) this.#reportTotals();
+      reportIfChanged(this.#parts, this.#openSession);
     }
     await this.#booking.bookDue();
     this.#reserve();
@@ -339,7 +350,7 @@ export class CopierPoint {
     if (!hasMoved) return;
     // Booking earlier pages may take seconds, and the new ones must not wait for it.
     this.#reserve();
-    this.#reportTotals();
+    reportTotals(this.#parts, this.#openSession);
   }
 
   async #noteStall(until: number): Promise<void> {
@@ -378,6 +389,8 @@ export class CopierPoint {
     if (counts) await this.#processCounts(counts);
     await this.#write((record) => ({
       ...record,
+      // After a crash, an older reading would make these pages seem to be the previous person's too.
+      ...(counts && record.look ? { look: { ...record.look, at: this.#processedAt } } : {}),
       visits: [
         ...record.visits,
         {
@@ -390,7 +403,7 @@ export class CopierPoint {
     this.#begun = visitor;
     this.#reserve();
     await this.#updateLock();
-    if (!this.#termsOf(visitor)?.asksActivity) this.#reportTotals();
+    if (!termsOf(this.#parts, visitor)?.asksActivity) reportTotals(this.#parts, this.#openSession);
     this.#schedulePoll(meter.lookMs);
   }
 
@@ -408,7 +421,7 @@ export class CopierPoint {
       ),
     }));
     await this.#updateLock();
-    this.#reportTotals();
+    reportTotals(this.#parts, this.#openSession);
   }
 
   async #end(): Promise<void> {
@@ -437,58 +450,18 @@ export class CopierPoint {
   }
 
   #allowedFunctions(): readonly CopierFunction[] {
-    const { terms, unbooked } = this.#standing();
+    const { terms, unbooked } = standingOf(this.#parts, this.#session);
     // Stay locked while the copier's counters are not trusted (they went down or jumped), because copies
     // would be free.
     if (!terms || this.record.doubt || this.#begun !== this.#session) return [];
     return listAffordableFunctions(terms, unbooked, this.#parts.copier.trial?.runsOn);
   }
 
-  /** A copier that cannot be locked copies for everybody. */
-  #findObstacle(): CopyObstacle | undefined {
-    const { terms, unbooked } = this.#standing();
-    if (!terms || !this.#parts.meter.open) return undefined;
-    return this.record.doubt ? "right" : findCopyObstacle(terms, unbooked, this.#parts.copier.trial?.runsOn);
-  }
-
   /** After a session, its money stays reserved until its pages are booked. */
   #reserve(): void {
-    const { terms, unbooked } = this.#standing();
+    const { terms, unbooked } = standingOf(this.#parts, this.#session);
     if (this.#session || this.record.unbooked.length === 0)
       void this.#slices.keep(this.#session && terms && computeSlice(this.#session.user, terms, unbooked));
-  }
-
-  /** The signed-in user's unbooked pages, and their terms unless they must first choose an activity. */
-  #standing(): { readonly terms: CopierTerms | undefined; readonly unbooked: readonly UnbookedPages[] } {
-    const terms = this.#session && this.#termsOf(this.#session);
-    const unbooked = this.record.unbooked.filter(({ user }) => user === this.#session?.user);
-    return { terms: terms?.asksActivity ? undefined : terms, unbooked };
-  }
-
-  /** The user's current prices and limits, given what they have copied in this session. */
-  #termsOf(visitor: ActiveSession): CopierTerms | undefined {
-    const { accounting, copier, queryTerms = (query) => accounting.query(query) } = this.#parts;
-    const { user, activity, purse } = visitor;
-    const made = tallySides(copiesOf(visitor, this.record));
-    return queryTerms({
-      name: "copier-terms",
-      copier: copier.name,
-      user,
-      made,
-      ...defined({ activity, purse }),
-    });
-  }
-
-  /** Sends the session's running page count and price to the terminal. */
-  #reportTotals(): void {
-    const visitor = this.#session;
-    const terms = visitor && this.#termsOf(visitor);
-    if (!terms) return;
-    visitor.obstacle = this.#findObstacle();
-    visitor.copied({
-      ...sumSession(visitor, this.record, terms),
-      ...defined({ obstacle: visitor.obstacle }),
-    });
   }
 
   #write(change: (record: CopierRecord) => CopierRecord): Promise<void> {

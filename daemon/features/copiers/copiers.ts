@@ -6,7 +6,7 @@ import { isBudgetAccount, type Purse, payingAccount } from "../../domain/limits/
 import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import type { Copier, CopierTerms } from "../../domain/printers/copier.ts";
+import { controlOf, type Copier, type CopierTerms } from "../../domain/printers/copier.ts";
 import { panelPlaceOf } from "../../domain/printers/copier-panel.ts";
 import type {
   AccountId,
@@ -18,6 +18,7 @@ import type {
   UserId,
 } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
+import type { CopyTariff } from "../../domain/printers/copy-offer.ts";
 import { deviceOf } from "../../domain/printers/printing.ts";
 import type { SnmpDeps } from "../../printing/printers/snmp/connection.ts";
 import { copyRecallsFrom } from "../../state/feature-levels.ts";
@@ -146,6 +147,36 @@ export class Copiers {
     const chosen = defined({ activity: session.activity, purse: session.purse });
     const terms = this.#parts.accounting.query({ name: "copier-terms", copier, user, ...chosen });
     return terms && (terms.purse ?? "credit");
+  }
+
+  /**
+   * Returns what a visitor of this group pays at a terminal. Undefined unless each of its copiers can be locked,
+   * answers and is open to visitors now, all at the same prices.
+   */
+  visitorTariff(terminal: TerminalName, group?: string): CopyTariff | undefined {
+    const [first, ...others] = this.#copiersAt(terminal).map(({ copier, point, panel }) => {
+      if (controlOf(copier) !== "locked" || point.silentSince !== undefined || point.record.doubt)
+        return undefined;
+      const terms = this.#parts.accounting.query({
+        name: "visitor-copier-terms",
+        copier: copier.name,
+        ...defined({ group }),
+      });
+      if (!terms?.functions.includes("copy")) return undefined;
+      const hasColor = (panel || copier.profile === "two-lines") && terms.functions.includes("copy-color");
+      const color = hasColor ? { color: terms.prices["copy-color"] } : {};
+      return { mono: terms.prices.copy, ...color, runsOn: copier.trial?.runsOn ?? 0 };
+    });
+    return others.every((each) => each?.mono === first?.mono && each?.color === first?.color)
+      ? first
+      : undefined;
+  }
+
+  /** Resolves to whether all pages of a user's ended session at a terminal are counted and charged. */
+  async settle(terminal: TerminalName, user: UserId): Promise<boolean> {
+    await Promise.all(this.#stopping.values());
+    const results = await Promise.all(this.#copiersAt(terminal).map(({ point }) => point.settle(user)));
+    return results.every(Boolean);
   }
 
   /** Says whether the user must choose an activity before a copier at this terminal unlocks. */

@@ -9,6 +9,8 @@ import { addSides, type Sides } from "./made-pages.ts";
 
 export interface CopierUser {
   readonly user: UserId;
+  /** Set for somebody without an account, who is also told of each change of their credit. */
+  readonly isVisitor?: boolean;
   copied(soFar: CopierSessionTotals): void;
 }
 
@@ -23,6 +25,8 @@ export interface ActiveSession extends CopierUser {
   copies: Sides;
   /** What the terminal was last told keeps the user from copying. */
   obstacle?: CopyObstacle | undefined;
+  /** What the terminal was last told of a visitor's credit. */
+  left?: Money | undefined;
 }
 
 /** All copies of this session, booked or not. */

@@ -60,6 +60,11 @@ export class SliceKeeper {
     return this.#inTurn(() => this.#update());
   }
 
+  /** Frees a user's credit, also of a slice that was reserved before the box restarted. */
+  free(user: UserId): Promise<void> {
+    return this.#inTurn(() => this.#send({ user, purse: "credit", amount: zero, made: zero }));
+  }
+
   async #update(): Promise<void> {
     const [before, after] = [this.#sent, this.#wanted];
     const now = this.#parts.clock.monotonic();

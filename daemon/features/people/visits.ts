@@ -30,6 +30,7 @@ interface VisitsParts extends AttemptParts {
  * The browser of someone who starts to print without an account. `hash` is the hash of its new session token.
  */
 export interface Visitor {
+  readonly id?: UserId;
   readonly hash: string;
   readonly address: string;
   readonly agent: string;
@@ -87,13 +88,20 @@ export class Visits {
     return this.#open({ hash: newSalt(this.#parts.random), address: "", agent: "", language });
   }
 
+  /** Begins the visit of someone who photocopies, under the id to which their coins are credited. */
+  beginAtCopier(id: UserId, language: Language): Promise<User | Refusal> {
+    const { random, config } = this.#parts;
+    const visitor = { id, hash: newSalt(random), address: "", agent: "", language };
+    return this.#open(visitor, config.visits.group || undefined);
+  }
+
   async #open(
-    { hash, address, agent, language }: Visitor,
+    { id, hash, address, agent, language }: Visitor,
     group?: string,
     hours = 1,
   ): Promise<User | Refusal> {
     const { accounting, secrets, clock, random, config } = this.#parts;
-    const user = uuidv7(clock.now(), random) as UserId;
+    const user = id ?? (uuidv7(clock.now(), random) as UserId);
     const login = `visit-${randomDigits(random, loginDigits)}`;
     const identity = {
       by: { kind: "user", name: login },

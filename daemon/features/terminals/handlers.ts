@@ -1,5 +1,6 @@
 // The API handlers of the terminals feature.
 import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
 import { toCents } from "../../domain/money/money.ts";
 import type { ReaderProfile } from "../../domain/printers/reader-profile.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -29,6 +30,8 @@ import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
 import type { Simulation } from "./simulation.ts";
 import { buildScreenView, buildTerminalView } from "./terminal-view.ts";
+import { readCopierTicket, readReceiptKey } from "./walk-up/links.ts";
+import { buildVisitReceipt } from "./walk-up/receipt.ts";
 
 type Routes = typeof simulationRoutes;
 
@@ -49,6 +52,29 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
 
   "POST /api/v1/kiosk/coins/return": (context, { terminal }) =>
     context.terminals.giveBack(terminal) ?? { done: true },
+
+  // The phone of a visitor who photocopies.
+
+  "GET /api/v1/me/visit/copier": (context, { query }) => {
+    const offer = findWalkUp(context, query.ticket)?.offer;
+    if (!offer) return refuse("copier-unavailable");
+    const { mono, color, runsOn } = offer;
+    return { mono, ...defined({ color }), least: (runsOn + 1) * mono };
+  },
+
+  "POST /api/v1/me/visit/copier": (context, { me, body }) => {
+    if (me.visit === undefined) return notFound("visit", me.login);
+    const point = findWalkUp(context, body.ticket);
+    return point ? (point.admit(me) ?? { done: true }) : refuse("copier-unavailable");
+  },
+
+  "POST /api/v1/visits/receipt": (context, { body }) => {
+    const rows = readReceiptKey(context, body.key);
+    const receipt = rows && buildVisitReceipt(context, rows);
+    return receipt
+      ? { ...receipt, currency: context.currency, zone: context.zone }
+      : notFound("receipt", "QR");
+  },
 
   // Kiosks: touch screens beside a printer that run a web page bound to one terminal.
 
@@ -257,6 +283,14 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     (await context.terminals.keys(params.terminal, body.keys)) ??
     buildScreenView(context, params.terminal, language),
 };
+
+function findWalkUp(
+  context: TerminalsContext,
+  ticket: string,
+): ReturnType<TerminalsContext["walkUps"]["at"]> {
+  const terminal = readCopierTicket(context, ticket);
+  return terminal && context.walkUps.at(terminal);
+}
 
 const toReaderProfileView = ({ name, form }: ReaderProfile, language: Language): ReaderProfileView => ({
   name,

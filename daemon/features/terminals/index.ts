@@ -7,6 +7,7 @@ import type { Printing } from "../../printing/start.ts";
 import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
 import { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import type { Copiers } from "../copiers/index.ts";
+import { boxOrigin } from "../network/public-origin.ts";
 import type { CardBinding, CardReading } from "../people/index.ts";
 import type { SignIn } from "../sign-in/index.ts";
 import type { PaymentDevices } from "../tills/index.ts";
@@ -16,6 +17,8 @@ import { RunningTerminals } from "./running-terminals.ts";
 import type { TerminalsService } from "./service.ts";
 import { createSimulation } from "./simulation.ts";
 import { createTerminalService } from "./terminal-backend.ts";
+import type { WalkUpParts } from "./walk-up/walk-up-point.ts";
+import { WalkUpPoints } from "./walk-up/walk-up-points.ts";
 
 export { listDeviceProblems } from "../../terminals/device-plan.ts";
 export { deviceFacts, deviceFindingCode } from "./device-finding.ts";
@@ -25,7 +28,9 @@ export { isValidPresenceCode } from "./rotating-qr-code.ts";
 export type { TerminalsService } from "./service.ts";
 export type { DeviceCondition } from "./terminal-access.ts";
 
-interface TerminalsNeeds extends Pick<TerminalsService, "certificates" | "addresses" | "printers"> {
+interface TerminalsNeeds
+  extends Pick<TerminalsService, "certificates" | "addresses" | "printers">,
+    Pick<WalkUpParts, "walkUpVisits" | "visits" | "takesPhones" | "ledgerCaughtUp"> {
   readonly printing: Printing;
   readonly signIn: SignIn;
   readonly cardReading: CardReading;
@@ -60,11 +65,13 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     clock,
     asksSecondFactor: () => config.people.secondFactor,
   });
+  const walkUps = new WalkUpPoints({ ...core, ...needs, origin: () => boxOrigin({ ...core, ...needs }) });
+  shutdown.add("photocopies without an account", () => walkUps.stop());
   const terminalSessions = new TerminalSessionLog(clock);
   const running = new RunningTerminals({
     ...core,
     visits: terminalSessions,
-    service,
+    service: { ...service, attachWalkUp: (name, terminal) => walkUps.attach(name, terminal) },
     monitor: printing.monitor,
   });
   shutdown.add("terminals", () => running.close());
@@ -89,6 +96,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     printers: needs.printers,
     copiers,
     terminals: devices,
+    walkUps,
     terminalService: service,
     ...(simulated ? { simulation: createSimulation({ ...core, ...printing, printers: simulated }) } : {}),
     paymentDevices: payments,

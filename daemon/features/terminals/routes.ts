@@ -4,6 +4,7 @@ import { kioskRoutes } from "./routes/kiosk.ts";
 import { readerRoutes } from "./routes/readers.ts";
 import { simulationRoutes } from "./routes/simulation.ts";
 import { terminalRoutes } from "./routes/terminals.ts";
+import { walkUpRoutes } from "./routes/walk-up.ts";
 
 export const routes = {
   ...coinRoutes,
@@ -11,4 +12,5 @@ export const routes = {
   ...readerRoutes,
   ...simulationRoutes,
   ...terminalRoutes,
+  ...walkUpRoutes,
 };

@@ -7,12 +7,14 @@ import type { PrintersService } from "../printers/index.ts";
 import type { PaymentDevices } from "../tills/index.ts";
 import type { Simulation } from "./simulation.ts";
 import type { Terminals } from "./terminal-access.ts";
+import type { WalkUpPoints } from "./walk-up/walk-up-points.ts";
 
 export interface TerminalsService
   extends Pick<NetworkService, "certificates" | "addresses">,
     Pick<PrintersService, "printers">,
     Pick<CopiersService, "copiers"> {
   readonly terminals: Terminals;
+  readonly walkUps: Pick<WalkUpPoints, "at">;
   /** Absent unless the settings enable simulated devices. */
   readonly simulation?: Simulation;
   readonly paymentDevices: Pick<PaymentDevices, "addTill" | "coinAcceptorAt" | "tryCoin">;

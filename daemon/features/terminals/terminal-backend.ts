@@ -203,7 +203,10 @@ export function createTerminalService({
     deleteJob: (job, by) =>
       accounting.execute({ name: "cancel-job", job, reason: "deleted at the terminal", by }),
     takeCoins: (user, place, { coin, backAsked }) => payments.visit(place, { user, onCoin: coin, backAsked }),
-    openCopier: (user, place, copied) => copiers.visit(place, { user, copied }),
+    openCopier: (user, place, copied) => {
+      const isVisitor = accounting.query({ name: "user", id: user })?.visit !== undefined;
+      return copiers.visit(place, { user, copied, isVisitor });
+    },
     asksCopies: (user, place) => copiers.asksActivity(place, user),
     ...createPayerService(accounting, copiers),
     takesCards: (place) => payments.takesCards(place),

@@ -2,6 +2,7 @@
 import { terminalConsole } from "./words/console.en.ts";
 import { kiosk } from "./words/kiosk.en.ts";
 import { paymentDevices } from "./words/payment-devices.en.ts";
+import { photocopy } from "./words/photocopy.en.ts";
 import { readers } from "./words/readers.en.ts";
 import { simulation } from "./words/simulation.en.ts";
 import { terminal } from "./words/terminals.en.ts";
@@ -10,6 +11,7 @@ export const words = {
   ...terminalConsole,
   ...kiosk,
   ...paymentDevices,
+  ...photocopy,
   ...readers,
   ...simulation,
   ...terminal,

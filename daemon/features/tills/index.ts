@@ -1,5 +1,6 @@
 // Tills: the cash desk with its receipts and closings, and the coin and card devices at terminals.
 
+import { WalkUpVisits } from "./devices/walk-up-visits.ts";
 import type { StartupCore } from "../../core.ts";
 import { say } from "../../words/index.ts";
 import type { Visits } from "../people/index.ts";
@@ -7,12 +8,13 @@ import { PaymentDevices } from "./devices/payment-devices.ts";
 import { scheduleTillClosings } from "./period-closing.ts";
 
 export type { PaymentDevices } from "./devices/payment-devices.ts";
+export type { WalkUpVisit, WalkUpVisits } from "./devices/walk-up-visits.ts";
 export { handlers } from "./handlers.ts";
 export { listOpenShortages } from "./shortages.ts";
 
 interface TillsNeeds {
-  /** Creates the temporary visitor account that each card sold at a terminal is attached to. */
-  readonly visits: Pick<Visits, "beginAtTerminal">;
+  /** Creates the temporary accounts of visitors who buy a card or photocopy. */
+  readonly visits: Pick<Visits, "beginAtTerminal" | "beginAtCopier">;
 }
 
 /**
@@ -22,18 +24,23 @@ interface TillsNeeds {
 export function start(
   core: StartupCore,
   { visits }: TillsNeeds,
-): { readonly paymentDevices: PaymentDevices } {
+): { readonly paymentDevices: PaymentDevices; readonly walkUpVisits: WalkUpVisits } {
   const { config, log, shutdown } = core;
+  const walkUpVisits = new WalkUpVisits({
+    ...core,
+    beginVisit: (user) => visits.beginAtCopier(user, config.language),
+  });
   const paymentDevices = new PaymentDevices({
     ...core,
     nameOf: (number) => say(config.language, "coins.card", { number }),
     // A box that has no vote in the cluster (an observer) sells no cards, so it gets no way to create their
     // visitor accounts.
     ...(core.role === "observer" ? {} : { beginVisit: () => visits.beginAtTerminal(config.language) }),
+    beforeCredit: (user) => walkUpVisits.begin(user),
     log: log.child("cash"),
     titleOf: (terminal, kind) => say(config.language, `coins.${kind}`, { terminal }),
   });
   shutdown.add("payment devices", async () => paymentDevices.close());
   shutdown.add("tills", scheduleTillClosings(core).stop);
-  return { paymentDevices };
+  return { paymentDevices, walkUpVisits };
 }

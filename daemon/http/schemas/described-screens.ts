@@ -15,6 +15,7 @@ import {
   optionalString,
   refusal,
 } from "./described-fields.ts";
+import { coinValues, copyingScreen, copyOffer, receiptScreen } from "./walk-up-screens.ts";
 
 const problem = z.union([refusal, z.object({ fault: z.string() })]);
 
@@ -128,7 +129,13 @@ const backgroundJob = z.object({
 });
 const atPrinters = { printers: z.array(z.string()), behind: z.array(backgroundJob).exactOptional() };
 const coins = z.object({ amount: moneyOut, returnable: z.boolean() });
-const copied = z.object({ pages: z.int(), amount: moneyOut, offered: optionalFlag });
+const copied = z.object({
+  pages: z.int(),
+  amount: moneyOut,
+  offered: optionalFlag,
+  left: optionalMoney,
+  missing: optionalMoney,
+});
 const person = {
   person: z.string(),
   at: z.array(z.string()).exactOptional(),
@@ -136,6 +143,7 @@ const person = {
   debt: optionalMoney,
   coins: coins.exactOptional(),
   cards: optionalFlag,
+  slot: coinValues.exactOptional(),
   copied: copied.exactOptional(),
 };
 const personAndTitle = { ...person, title: z.string() };
@@ -143,12 +151,15 @@ const stateField = <const S extends string>(name: S) => ({ state: z.literal(name
 const covered = z.object({ count: z.int(), impressions: z.int(), total: moneyOut });
 
 const plainScreens = [
+  copyingScreen.extend(person),
+  receiptScreen.extend(person),
   z.object({
     ...stateField("idle"),
     ...atPrinters,
     terminal: z.string(),
     cutOff: optionalFlag,
     sellsCards: optionalMoney,
+    photocopy: copyOffer.exactOptional(),
   }),
   z.object({ ...stateField("identify"), ...atPrinters, queue: z.string() }),
   z.object({ ...stateField("code"), digits: z.int() }),

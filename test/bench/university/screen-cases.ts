@@ -191,6 +191,8 @@ const waysToScreens: Readonly<Record<Screen["state"], Way | string>> = {
   basket: { before: "0", step: "#" },
   change: { ...withCardDispenser, approach: payTowardsCard, step: "*" },
   "card-sale": { ...withCardDispenser, step: "#" },
+  copying: "needs a copier that can be locked, and reads only a new visitor's account",
+  receipt: "waits three seconds for the copier's last page",
   paying: { ...withBankCardReader, approach: openJobWithoutCredit, step: "#" },
   deleting: { before: "0#", step: "4" },
   notice: { arrange: addRule("refuse"), undo: restoreRules, before: "1#", step: "#" },

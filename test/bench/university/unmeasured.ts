@@ -19,6 +19,11 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "DELETE /restore",
     "POST /restore/start",
   ],
+  "it needs the QR code of a locked copier, and reads only one visitor's account": [
+    "GET /me/visit/copier",
+    "POST /me/visit/copier",
+    "POST /visits/receipt",
+  ],
   "it needs boxes whose settings differ": ["POST /settings/choice"],
   "it writes one record, about an address other than the benchmark's own": [
     "PUT /shared-addresses/{address}",

@@ -105,6 +105,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "DELETE /api/v1/kiosk/scan": "k",
   "GET /api/v1/visits": "apmkts",
   "POST /api/v1/visits": "apmkts",
+  "POST /api/v1/visits/receipt": "apmkts",
   "GET /api/v1/mail": "mts",
   "POST /api/v1/mail/trial": "mts",
   "POST /api/v1/mail/retry": "mts",

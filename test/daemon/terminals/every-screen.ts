@@ -355,6 +355,36 @@ export const screens: readonly Screen[] = [
   },
   { state: "question", title: "Rapport", text: "", choices: [], total: 0, search: "zz", ...sampleHeader },
   { state: "change", ...sampleHeader },
+  {
+    state: "copying",
+    offer: {
+      mono: money(1_500),
+      color: money(5_000),
+      runsOn: 0,
+      coins: { taken: [], given: [money(5_000)] },
+    },
+    left: money(99_999_900),
+    change: money(0),
+    cardAmounts: [money(1_500)],
+    declined: true,
+    ...sampleHeader,
+  },
+  { state: "receipt", seconds: 90, ending: { unsettled: { code: "123456" } }, ...sampleHeader },
+  {
+    state: "receipt",
+    seconds: 90,
+    ending: {
+      receipt: {
+        number: 218,
+        pages: 6,
+        total: money(9_000),
+        returned: money(10_000),
+        link: "",
+        voucher: { code: "WWWW-WWWW-WWWW", amount: money(499_000) },
+      },
+    },
+    ...sampleHeader,
+  },
   { state: "change", problem: { refused: "card-not-given" }, ...sampleHeader },
   ...[0, 99_999_900].flatMap((price): Screen[] => [
     { state: "card-sale", price: money(price), ready: false, busy: false, ...sampleHeader },

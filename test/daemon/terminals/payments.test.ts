@@ -9,6 +9,8 @@ import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
 import { drawTextScreen } from "../../../daemon/terminals/text-screen.ts";
+import { drawTwoLinePages } from "../../../daemon/terminals/two-line-display.ts";
+import { withWaysToPay } from "../../../daemon/terminals/walk-up-screen.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
 import { terminalName } from "./service-entries.ts";
@@ -132,6 +134,18 @@ test("a terminal with no bank card reader refuses a job for low credit, and retu
   payments.coin(money(100));
   await settle();
   assert.match(text(), /essay.*Copies/, "the page of the document");
+});
+
+test("a visitor without credit beside a slot reads what to insert, and whether change is given", async () => {
+  const { terminal, key } = await setUpTerminal({ guest: true, cards: false });
+  const viewer = { language: "en", currency: "EUR" } as const;
+  for (const state of ["job", "notice"]) {
+    await key("#");
+    const screen = withWaysToPay(terminal.screen(), undefined, { taken: [], given: [] });
+    assert.equal(screen.state, state);
+    for (const lines of [drawTextScreen(screen, viewer), drawTwoLinePages(screen, viewer).flat()])
+      assert.match(lines.join(" "), /Insert €0\.08\. No change/);
+  }
 });
 
 test("a visitor gets change on leaving, and a voucher code for what cannot be returned in coins", async () => {

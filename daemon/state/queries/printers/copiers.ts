@@ -10,6 +10,7 @@ import {
   type PricedCopies,
 } from "../../copy-pricing.ts";
 import { pricesAtMachine } from "../../pricing.ts";
+import { imagineVisitor } from "../../visitor-prices.ts";
 import { describePurse } from "../limits/budgets.ts";
 import { ifUserInScope } from "../scope-rules.ts";
 import { spendableCredit } from "../../../domain/money/account.ts";
@@ -66,6 +67,8 @@ export interface CopierQueries {
     };
     answer: CopierTerms | undefined;
   };
+  /** The terms of a visitor of this group whose visit has not begun. */
+  "visitor-copier-terms": { input: { copier: CopierName; group?: string }; answer: CopierTerms | undefined };
   /** The price of a scan. `copier` is the name of the scanner. */
   "scan-price": { input: { copier: CopierName; user: UserId; pages: number }; answer: ScanPrice };
 }
@@ -80,6 +83,10 @@ export const copierQueries: QueryTable<CopierQueries> = {
     scope: { whole: "A code has to be unique among all sites." },
   },
   "copier-terms": { answer: computeCopierTerms, scope: ifUserInScope(undefined) },
+  "visitor-copier-terms": {
+    answer: computeVisitorTerms,
+    scope: { whole: "A terminal shows these prices to everybody." },
+  },
   "scan-price": {
     answer: scanPrice,
     scope: { whole: "It is asked at a terminal, for the user who is signed in there." },
@@ -88,12 +95,27 @@ export const copierQueries: QueryTable<CopierQueries> = {
 
 type Query<N extends keyof CopierQueries> = QueryOf<CopierQueries, N>;
 
+function computeVisitorTerms(
+  state: StateReader,
+  { copier, group }: Query<"visitor-copier-terms">,
+): CopierTerms | undefined {
+  const visitor = imagineVisitor(group ?? "");
+  return computeTermsOf(visitor, state, { name: "copier-terms", copier, user: visitor.id });
+}
+
 export function computeCopierTerms(
+  state: StateReader,
+  query: Query<"copier-terms">,
+): CopierTerms | undefined {
+  return computeTermsOf(state.get(keys.user(query.user)), state, query);
+}
+
+function computeTermsOf(
+  user: User | undefined,
   state: StateReader,
   { copier: name, user: id, made = [], silentBoxes, ...chosen }: Query<"copier-terms">,
 ): CopierTerms | undefined {
   const copier = state.get(keys.copier(name));
-  const user = state.get(keys.user(id));
   if (!copier || !user || !isUserActive(user, state.at)) return undefined;
   // A copier still makes a few sheets after it is locked. Count those too, so that a page-limit rule locks
   // the copier in time.

@@ -1,0 +1,55 @@
+// Routes for the phone of a visitor who photocopies: the prices, opening the copier, and the receipt.
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { done, moneyOut, time } from "../../../http/schemas/shapes.ts";
+import { visitReceipt } from "../../../http/schemas/walk-up-screens.ts";
+import { z } from "zod";
+
+const ticket = z.strictObject({
+  ticket: z.string().max(200).meta(note("From the QR code on the terminal", "Tiré du code QR du terminal")),
+});
+
+export const walkUpRoutes = defineRoutes("me", {
+  "GET /api/v1/me/visit/copier": {
+    summary: {
+      en: "The prices of the copier whose QR code I scanned",
+      fr: "Les prix du copieur dont j'ai scanné le code QR",
+    },
+    who: "person",
+    permission: "account-or-visit",
+    query: ticket,
+    answer: z.object({
+      mono: moneyOut,
+      color: moneyOut.exactOptional(),
+      least: moneyOut.meta(note("The credit that opens the copier", "Le crédit qui ouvre le copieur")),
+    }),
+  },
+  "POST /api/v1/me/visit/copier": {
+    summary: {
+      en: "Open that copier with my visitor credit; refused while somebody else uses its terminal",
+      fr: "Ouvrir ce copieur avec le crédit de ma visite ; refusé si quelqu'un utilise son terminal",
+    },
+    who: "person",
+    permission: "account-or-visit",
+    ...usualSafeguards,
+    body: ticket,
+    answer: done,
+  },
+  "POST /api/v1/visits/receipt": {
+    summary: {
+      en: "Read the receipt whose QR code a terminal showed to a visitor",
+      fr: "Lire le reçu dont un terminal a montré le code QR à un visiteur",
+    },
+    subject: "session",
+    who: "anyone",
+    permission: "none",
+    ...usualSafeguards,
+    body: z.strictObject({ key: z.string().max(200) }),
+    answer: visitReceipt.extend({
+      at: time,
+      issuer: z.string().exactOptional(),
+      currency: z.string(),
+      zone: z.string(),
+      vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })),
+    }),
+  },
+});

@@ -1,0 +1,51 @@
+// Signs and checks what the QR codes of a photocopy carry: the ticket for a copier, and the key of a receipt.
+import type { Core } from "../../../core.ts";
+import type { TerminalName, UserId } from "../../../domain/ids.ts";
+import { timingSafeEqual } from "node:crypto";
+
+type Signer = Pick<Core, "secrets">;
+
+/** Which ledger rows of a visit make a receipt: the first `count`, of which those from `changeFrom` are change. */
+export interface ReceiptRows {
+  readonly user: UserId;
+  readonly changeFrom: number;
+  readonly count: number;
+}
+
+/** 96 bits, which keeps the code readable on a small screen. */
+const signatureLength = 16;
+/** A ticket changes this often, and serves for two more periods, since paying on a phone takes minutes. */
+const ticketPeriodMs = 10 * 60_000;
+
+const sign = ({ secrets }: Signer, kind: string, fields: readonly (string | number)[]): string =>
+  [...fields, secrets.mac(`${kind} ${fields.join("~")}`).slice(0, signatureLength)].join("~");
+
+function readSigned(signer: Signer, kind: string, text: string): readonly string[] {
+  const fields = text.split("~").slice(0, -1);
+  const [given, right] = [Buffer.from(text), Buffer.from(sign(signer, kind, fields))];
+  return given.length === right.length && timingSafeEqual(given, right) ? fields : [];
+}
+
+const periodOf = ({ clock }: Pick<Core, "clock">): number => Math.floor(clock.now() / ticketPeriodMs);
+
+export const createCopierTicket = (core: Signer & Pick<Core, "clock">, terminal: TerminalName): string =>
+  sign(core, "copier ticket", [terminal, periodOf(core)]);
+
+/** Returns the terminal that showed a ticket, unless that was too long ago. */
+export function readCopierTicket(
+  core: Signer & Pick<Core, "clock">,
+  ticket: string,
+): TerminalName | undefined {
+  const [terminal, period] = readSigned(core, "copier ticket", ticket);
+  return periodOf(core) - Number(period) <= 2 ? (terminal as TerminalName) : undefined;
+}
+
+export const createReceiptKey = (signer: Signer, { user, changeFrom, count }: ReceiptRows): string =>
+  sign(signer, "visit receipt", [user, changeFrom, count]);
+
+export function readReceiptKey(signer: Signer, key: string): ReceiptRows | undefined {
+  const [user, changeFrom, count] = readSigned(signer, "visit receipt", key);
+  return user === undefined
+    ? undefined
+    : { user: user as UserId, changeFrom: Number(changeFrom), count: Number(count) };
+}

@@ -1,0 +1,59 @@
+// Builds a visitor's receipt from the ledger, so that it is the same after a restart and on their phone.
+import type { Core } from "../../../core.ts";
+import { defined } from "../../../domain/defined.ts";
+import { userAccount, type UserId } from "../../../domain/ids.ts";
+import type { MoneyRow } from "../../../domain/money/ledger.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
+import { listVat, mergeVat, type Vat } from "../../../domain/money/vat.ts";
+import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
+import type { VisitReceipt } from "../../../domain/printers/copy-offer.ts";
+import { sumBy, totalAmount } from "../../../domain/sum.ts";
+import { deriveLeftoverVoucherCode } from "../../vouchers/code-derivation.ts";
+import type { ReceiptRows } from "./links.ts";
+
+type ReceiptParts = Pick<Core, "books" | "secrets" | "accounting">;
+
+/** More than a visit can have, at one row for each coin and each run of copies. */
+const maxRows = 10_000;
+
+/** Lists the rows of a visit's account, the oldest first. */
+export const listVisitRows = ({ books }: ReceiptParts, user: UserId): readonly MoneyRow[] =>
+  books.statement(userAccount(user), { limit: maxRows }).toReversed();
+
+export function buildVisitReceipt(
+  parts: ReceiptParts,
+  { user, changeFrom, count }: ReceiptRows,
+): (VisitReceipt & { readonly at: number; readonly issuer?: string; readonly vat: Vat[] }) | undefined {
+  const rows = listVisitRows(parts, user).slice(0, count);
+  const last = rows[count - 1];
+  const number = last && parts.books.entry(last.id)?.seq;
+  if (!last || number === undefined) return undefined;
+  const debitOf = (some: readonly MoneyRow[]): Money =>
+    money(
+      0 -
+        totalAmount(some.flatMap(({ legs }) => legs.filter(({ account }) => account === userAccount(user)))),
+    );
+  const charges = rows.filter(({ kind }) => kind === "charge");
+  const change = rows.slice(changeFrom);
+  // Coins that a hopper did not give are credited again, under the pay-out's id with this ending.
+  const coins = change.filter((row) => row.till?.act === "paid-out" || commandOf(row).endsWith(".rest"));
+  const voucherRow = change.findLast((row) => row.voucher !== undefined && debitOf([row]) > 0);
+  const voucher = voucherRow && {
+    code: formatVoucherCode(deriveLeftoverVoucherCode(parts.secrets, commandOf(voucherRow))),
+    amount: debitOf([voucherRow]),
+  };
+  return {
+    number,
+    at: last.at,
+    pages: sumBy(
+      charges.flatMap(({ lines = [] }) => lines),
+      ({ impressions }) => impressions,
+    ),
+    total: debitOf(charges),
+    vat: [...mergeVat(charges.flatMap((row) => listVat(row)))],
+    returned: debitOf(coins),
+    ...defined({ voucher, issuer: parts.accounting.query({ name: "issuer", box: last.box, at: last.at }) }),
+  };
+}
+
+const commandOf = ({ id }: MoneyRow): string => id.slice(0, id.lastIndexOf("/"));

@@ -1,0 +1,184 @@
+// Photocopies without an account at one terminal: what is offered, whose coins the idle slot takes, and when that
+// visit comes onto the screen and ends.
+import type { Core } from "../../../core.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { TerminalName, UserId } from "../../../domain/ids.ts";
+import { isUserActive, type User } from "../../../domain/people/user.ts";
+import type { CoinValues, CopyOffer, VisitEnding } from "../../../domain/printers/copy-offer.ts";
+import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import { createSerialQueue } from "../../../runtime/serial-queue.ts";
+import type { LeavingVisitor, WalkUpService, WalkUpTerminal } from "../../../terminals/walk-up-interface.ts";
+import type { Copiers } from "../../copiers/copiers.ts";
+import { closeUser } from "../../people/account-closing.ts";
+import type { Visits } from "../../people/visits.ts";
+import type { PaymentDevices } from "../../tills/devices/payment-devices.ts";
+import type { WalkUpVisit, WalkUpVisits } from "../../tills/devices/walk-up-visits.ts";
+import { type ChangeParts, creditOfVisitor, giveChange } from "./change.ts";
+import { createCopierTicket } from "./links.ts";
+
+export interface WalkUpParts extends ChangeParts, Pick<Core, "config" | "cutOff" | "box"> {
+  readonly paymentDevices: ChangeParts["paymentDevices"] & Pick<PaymentDevices, "takesCards">;
+  readonly copiers: Pick<Copiers, "settle" | "visitorTariff" | "bookCounted">;
+  readonly walkUpVisits: WalkUpVisits;
+  readonly visits: Pick<Visits, "codeOf">;
+  readonly takesPhones: () => boolean;
+}
+
+/** A visit into which nobody has paid serves the next person for this long. */
+const reuseMs = 2 * 60_000;
+/** A box that was off for longer pays no coins into an empty room. The credit is listed when the visit ends. */
+const resumeMs = 60 * 60_000;
+/** Change is given this long before a visit ends, while its account is still open. */
+const lastCallMs = 3 * 60_000;
+/** Devices check themselves and their hoppers only while the slot is closed, so an idle slot pauses. */
+const pause = { everyMs: 10 * 60_000, forMs: 3_000 };
+
+export class WalkUpPoint implements WalkUpService {
+  readonly #parts: WalkUpParts;
+  readonly #name: TerminalName;
+  readonly #terminal: WalkUpTerminal;
+  readonly #inTurn = createSerialQueue();
+  #offer: CopyOffer | undefined;
+  #usedAt: number;
+  /** The visitor who is getting change or reading their receipt. The slot is closed meanwhile. */
+  #leaving: UserId | undefined;
+
+  constructor(parts: WalkUpParts, name: TerminalName, terminal: WalkUpTerminal) {
+    this.#parts = parts;
+    this.#name = name;
+    this.#terminal = terminal;
+    this.#usedAt = parts.clock.monotonic();
+  }
+
+  get offer(): CopyOffer | undefined {
+    return this.#offer;
+  }
+
+  get coins(): CoinValues | undefined {
+    return this.#slot?.coins;
+  }
+
+  get #slot() {
+    return this.#parts.paymentDevices.coinAcceptorAt(this.#name);
+  }
+
+  get #visit(): WalkUpVisit | undefined {
+    return this.#parts.walkUpVisits.at(this.#name);
+  }
+
+  /** Follows the devices, the prices and the visit's credit. */
+  async look(): Promise<void> {
+    const before = this.#offer;
+    this.#offer = this.#findOffer();
+    if (JSON.stringify(before) !== JSON.stringify(this.#offer)) this.#terminal.offerChanged();
+    if (this.#offer || this.#visit) await this.#inTurn(() => this.#followVisit());
+  }
+
+  begin(): ReturnType<WalkUpService["begin"]> {
+    const { walkUpVisits } = this.#parts;
+    return this.#inTurn(async () => {
+      await this.#endLeftVisit();
+      const visit = this.#visit ?? (await walkUpVisits.expectNext(this.#name));
+      const user = (await walkUpVisits.begin(visit.user)) ?? refuse("visits-off");
+      if (isRefusal(user)) return user;
+      if (this.#slot) await walkUpVisits.mark(this.#name, "hasSlot");
+      return { user, paid: creditOfVisitor(this.#parts, user.id), isEnding: visit.isEnding === true };
+    });
+  }
+
+  /** Opens the copier for a visitor who has paid on their phone, unless somebody else is using the terminal. */
+  admit(user: User): Refusal | undefined {
+    if (!this.#offer) return refuse("copier-unavailable");
+    const missing = (this.#offer.runsOn + 1) * this.#offer.mono - creditOfVisitor(this.#parts, user.id);
+    // Without this, a bystander's empty visit could wait on the screen for the next person's coins.
+    if (missing > 0) return refuse("account-limit-reached", { missing });
+    if (!this.#visit || !this.#hasMoney(this.#visit)) this.#terminal.admit(user);
+    return this.#terminal.user() === user.id ? undefined : refuse("terminal-busy");
+  }
+
+  bookCopies(): Promise<void> {
+    return this.#parts.copiers.bookCounted();
+  }
+
+  async settle(visitor: LeavingVisitor): Promise<VisitEnding> {
+    const { walkUpVisits, accounting, visits, log } = this.#parts;
+    const terminal = this.#name;
+    const isWalkUp = this.#visit?.user === visitor.user;
+    const hasSlot = isWalkUp ? this.#visit?.hasSlot === true : visitor.paid > 0 && this.#slot !== undefined;
+    this.#leaving = visitor.user;
+    this.#slot?.expect(undefined);
+    try {
+      if (isWalkUp) await walkUpVisits.mark(terminal, "isEnding");
+      const ending = await giveChange(this.#parts, { ...visitor, terminal, hasSlot, isWalkUp });
+      if (ending) return ending;
+    } catch (error) {
+      log.warn("a visitor got no change", { error, terminal });
+    }
+    const user = isWalkUp ? accounting.query({ name: "user", id: visitor.user }) : undefined;
+    return { unsettled: defined({ code: user && visits.codeOf(user) }) };
+  }
+
+  close(): void {
+    this.#offer = undefined;
+    this.#slot?.expect(undefined);
+  }
+
+  #findOffer(): CopyOffer | undefined {
+    const { config, cutOff, copiers, paymentDevices, takesPhones, origin, accounting, box } = this.#parts;
+    if (!config.visits.open || cutOff.since() !== undefined) return undefined;
+    const tariff = copiers.visitorTariff(this.#name, config.visits.group || undefined);
+    // A box without a vote may give neither change nor a voucher.
+    if (!tariff || accounting.query({ name: "box", id: box })?.role === "observer") return undefined;
+    const ways = defined({
+      coins: this.coins,
+      cards: paymentDevices.takesCards(this.#name) || undefined,
+      phone: takesPhones()
+        ? `${origin()}/guest?copy=${createCopierTicket(this.#parts, this.#name)}`
+        : undefined,
+    });
+    return Object.keys(ways).length > 0 ? { ...tariff, ...ways } : undefined;
+  }
+
+  async #followVisit(): Promise<void> {
+    const { walkUpVisits, accounting, clock } = this.#parts;
+    await this.#endLeftVisit();
+    const visit = this.#visit ?? (await walkUpVisits.expectNext(this.#name));
+    const user = accounting.query({ name: "user", id: visit.user });
+    const age = clock.now() - (visit.begunAt ?? clock.now());
+    if (this.#terminal.user() === visit.user) {
+      this.#usedAt = clock.monotonic();
+      if (user && !isUserActive(user, clock.now() + lastCallMs)) this.#terminal.giveBack();
+    } else if (age > resumeMs || (user && !isUserActive(user, clock.now()))) return this.#endVisit(visit);
+    else if (visit.isEnding || creditOfVisitor(this.#parts, visit.user) > 0) this.#terminal.resume();
+    else if (age > reuseMs && !this.#hasMoney(visit)) {
+      this.#slot?.expect(undefined);
+      return this.coins && !this.#slot?.isClosedFor(visit.user) ? undefined : this.#endVisit(visit);
+    }
+    if (this.#offer?.coins) await walkUpVisits.mark(this.#name, "hasSlot");
+    const isPaused = (clock.monotonic() - this.#usedAt) % pause.everyMs > pause.everyMs - pause.forMs;
+    const isOpen = this.#offer?.coins && !isPaused && !visit.isEnding && this.#leaving === undefined;
+    this.#slot?.expect(isOpen ? visit.user : undefined);
+  }
+
+  #hasMoney({ user }: WalkUpVisit): boolean {
+    return creditOfVisitor(this.#parts, user) > 0 || this.#slot?.hasUnbooked(user) === true;
+  }
+
+  /** Ends the visit whose receipt has left the screen. */
+  async #endLeftVisit(): Promise<void> {
+    if (this.#leaving === undefined || this.#leaving === this.#terminal.user()) return;
+    if (this.#visit?.user === this.#leaving) await this.#endVisit(this.#visit);
+    this.#leaving = undefined;
+  }
+
+  /** An empty visit is closed at once, because only so many can be open. Any other stays open for its code. */
+  async #endVisit(visit: WalkUpVisit): Promise<void> {
+    const { walkUpVisits, accounting, box, log } = this.#parts;
+    await walkUpVisits.expectNext(this.#name);
+    const user = accounting.query({ name: "user", id: visit.user });
+    if (!user || user.closed || this.#hasMoney(visit)) return;
+    await closeUser(accounting, user, { kind: "box", name: box }, "account ended").catch((error: unknown) =>
+      log.info("a visit stays open until it expires", { error }),
+    );
+  }
+}

@@ -1,0 +1,42 @@
+// Keeps a `WalkUpPoint` for each running terminal, and lets them all follow their devices on one timer.
+import type { TerminalName } from "../../../domain/ids.ts";
+import { runEvery, type ScheduledTask } from "../../../runtime/periodic-tasks.ts";
+import type { WalkUpService, WalkUpTerminal } from "../../../terminals/walk-up-interface.ts";
+import { type WalkUpParts, WalkUpPoint } from "./walk-up-point.ts";
+
+/** Soon enough for a coin at the idle screen to seem to open the copier at once. */
+const lookMs = 500;
+
+export class WalkUpPoints {
+  readonly #parts: WalkUpParts;
+  readonly #points = new Map<TerminalName, WalkUpPoint>();
+  readonly #task: ScheduledTask;
+
+  constructor(parts: WalkUpParts) {
+    this.#parts = parts;
+    this.#task = runEvery(lookMs, "photocopies without an account", () => this.#look(), parts);
+  }
+
+  /** Serves a terminal until the returned `detach` is called. */
+  attach(name: TerminalName, terminal: WalkUpTerminal): { service: WalkUpService; detach(): void } {
+    const point = new WalkUpPoint(this.#parts, name, terminal);
+    this.#points.set(name, point);
+    const detach = (): void => {
+      this.#points.delete(name);
+      point.close();
+    };
+    return { service: point, detach };
+  }
+
+  at(name: TerminalName): Pick<WalkUpPoint, "offer" | "admit"> | undefined {
+    return this.#points.get(name);
+  }
+
+  stop(): Promise<void> {
+    return this.#task.stop();
+  }
+
+  async #look(): Promise<void> {
+    for (const point of this.#points.values()) await point.look();
+  }
+}

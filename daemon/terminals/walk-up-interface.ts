@@ -1,0 +1,38 @@
+// What a terminal and its box need from each other for photocopies without an account.
+import type { UserId } from "../domain/ids.ts";
+import type { Money } from "../domain/money/money.ts";
+import type { User } from "../domain/people/user.ts";
+import type { CoinValues, CopyOffer, VisitEnding } from "../domain/printers/copy-offer.ts";
+import type { Refusal } from "../domain/refusal.ts";
+
+export interface LeavingVisitor {
+  readonly user: UserId;
+  /** What they paid at the terminal in this session. */
+  readonly paid: Money;
+  /** Takes or reverts their open bank card payment. It is called once their copies are charged. */
+  readonly endCardPayment: () => Promise<void>;
+}
+
+export interface WalkUpService {
+  /** Undefined where nobody can photocopy without an account now. */
+  readonly offer: CopyOffer | undefined;
+  /** Undefined unless a coin slot works. */
+  readonly coins: CoinValues | undefined;
+  /** Begins the terminal's visit, or finds it again. `isEnding` says that its change was interrupted. */
+  begin(): Promise<{ readonly user: User; readonly paid: Money; readonly isEnding: boolean } | Refusal>;
+  /** Charges the pages that are counted. Never rejects. */
+  bookCopies(): Promise<void>;
+  /** Gives change to a visitor whose slot and copier were just closed. Never rejects. */
+  settle(visitor: LeavingVisitor): Promise<VisitEnding>;
+}
+
+export interface WalkUpTerminal {
+  /** Returns who is signed in. */
+  user(): UserId | undefined;
+  offerChanged(): void;
+  /** Brings the terminal's visit onto the screen if that is free, because it holds money. */
+  resume(): void;
+  /** Signs in a visitor who paid on their phone, if the terminal is free. */
+  admit(user: User): void;
+  giveBack(): void;
+}

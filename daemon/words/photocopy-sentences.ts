@@ -1,0 +1,87 @@
+// Chooses the sentences of photocopies without an account, for the touch screen and for text displays alike. Pure.
+
+import { currencyUnit, type Money } from "../domain/money/money.ts";
+import type { CopierSessionTotals } from "../domain/printers/copier.ts";
+import type { CoinValues, CopyOffer } from "../domain/printers/copy-offer.ts";
+import type { Refusal } from "../domain/refusal.ts";
+import type { Key } from "./en.ts";
+import type { Values } from "./say.ts";
+
+/** The parts of a terminal's screen that these sentences depend on. */
+interface VisitorScreen {
+  readonly slot?: CoinValues;
+  readonly offer?: CopyOffer;
+  readonly copied?: CopierSessionTotals;
+  readonly problem?: Refusal | { readonly fault: string };
+}
+
+/** How a display translates a text and writes an amount. */
+export interface CopyWording {
+  say<K extends Key>(key: K, ...values: Values<K>): string;
+  money(amount: number): string;
+}
+
+/** Says whether change is given. */
+export const changeSentence = ({ say, money }: CopyWording, offer: Omit<CopyOffer, "runsOn">): string =>
+  say(`photocopy.change.${judgeChange(offer)}`, { coin: money(offer.coins?.given[0] ?? 0) });
+
+/** Lists each kind of page with its price. */
+export const listTariff = (
+  { say, money }: CopyWording,
+  { mono, color }: { readonly mono: number; readonly color?: number },
+): (readonly [string, string])[] =>
+  color === undefined
+    ? [[say("photocopy.page"), money(mono)]]
+    : [
+        [say("photocopy.mono"), money(mono)],
+        [say("photocopy.color"), money(color)],
+      ];
+
+/** Says what the visitor has to do next. */
+export function nextStepSentence(
+  { say, money }: CopyWording,
+  { offer, copied, left }: VisitorScreen & { readonly left: Money },
+): string {
+  if (!offer) return say("photocopy.out-of-order");
+  const missing = copied ? (copied.missing ?? 0) : (offer.runsOn + 1) * offer.mono - left;
+  if (missing > 0) return say(offer.coins ? "photocopy.insert" : "photocopy.pay", { amount: money(missing) });
+  if (!copied) return say("photocopy.opening");
+  return say(copied.obstacle ? `screen.no-copies.${copied.obstacle}` : "photocopy.go");
+}
+
+/** Says what the credit lacks. A visitor beside a slot is told to insert it, and whether change is given. */
+export function missingSentence(words: CopyWording, { slot }: VisitorScreen, missing: Money): string {
+  const amount = words.money(missing);
+  return slot
+    ? `${words.say("photocopy.insert", { amount })}. ${changeSentence(words, { mono: missing, coins: slot })}.`
+    : words.say("screen.missing", { missing: amount });
+}
+
+/** Returns "Insert 0.20" if that is all that keeps a visitor's print or copy from starting. */
+export function insertSentence(words: CopyWording, screen: VisitorScreen): string | undefined {
+  const problem = screen.problem && "refused" in screen.problem ? screen.problem : undefined;
+  const forPrint = problem?.refused === "account-limit-reached" ? problem.with?.["missing"] : undefined;
+  const missing = screen.problem ? forPrint : screen.copied?.missing;
+  return screen.slot && typeof missing === "number"
+    ? missingSentence(words, screen, missing as Money)
+    : undefined;
+}
+
+/** Says whether the hoppers can return any rest, only a part of it, or nothing. What they cannot is a voucher. */
+export function judgeChange({
+  mono,
+  color = mono,
+  coins,
+}: Omit<CopyOffer, "runsOn">): "exact" | "partial" | "none" {
+  const smallest = coins?.given[0];
+  if (!coins || smallest === undefined) return "none";
+  return [mono, color, ...coins.taken, ...coins.given].every((each) => each % smallest === 0)
+    ? "exact"
+    : "partial";
+}
+
+/** Writes a coin's value as on its face, without the currency. */
+export const coinLabel = (language: string, coin: Money): string =>
+  (coin / currencyUnit).toLocaleString(language, {
+    minimumFractionDigits: coin % currencyUnit === 0 ? 0 : 2,
+  });

@@ -1,0 +1,140 @@
+// Tests photocopies without an account: paying by coins, bank card or phone, change, vouchers and the receipt.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { CommandId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { readCopierTicket } from "../../../../daemon/features/terminals/walk-up/links.ts";
+import { goodTrial } from "../copiers/copier-fixture.ts";
+import { startWalkUp } from "./walk-up-fixture.ts";
+
+const ready = /Start your copies/;
+
+test("2.00 in and six copies at 0.15 give 1.10 back and a receipt, in two touches", async (t) => {
+  const { shows, press, insert, copy, machine, running, call } = await startWalkUp(t);
+  await shows(/# Photocopy €0\.15 Gives change/);
+  await press("#");
+  await shows(/Black page €0\.15 Colour page €0\.50 Gives change Insert €0\.15/);
+  assert.equal(copy(1)?.refused, "copier-closed");
+  await insert(200);
+  await shows(ready);
+  copy(4);
+  await shows(/Credit left €1\.40/);
+  // The visitor leaves before the box has seen the last two pages.
+  copy(2);
+  await press("*");
+  await shows(/Your change €1\.10 Receipt no\. \d+ 6 pages €0\.90/);
+  assert.deepEqual([machine.given * 5, machine.isOpen], [110, false]);
+  const screen = running().terminal.screen();
+  const key = (screen.state === "receipt" && screen.ending?.receipt?.link.split("#")[1]) || "";
+  const { json } = await call("POST", "visits/receipt", { key });
+  assert.deepEqual([json.pages, json.total, json.returned], [6, 9_000, 11_000]);
+  assert.equal((await call("POST", "visits/receipt", { key: key.replace("~0~", "~1~") })).status, 404);
+});
+
+test("a copier that is only counted is not offered, and its slot stays closed", async (t) => {
+  const { press, text, machine, clock, passUntil } = await startWalkUp(t, { trial: goodTrial });
+  const later = clock.now() + 2_000;
+  await passUntil("some looks at the copier", () => clock.now() > later);
+  await press("#");
+  assert.match(text(), /Hold up your card/);
+  assert.doesNotMatch(text(), /Photocopy/);
+  assert.equal(machine.isOpen, false);
+});
+
+test("a coin begins the visit, no card interrupts it, and who walks away leaves nothing to the next", async (t) => {
+  const { shows, press, insert, copy, machine, running, text } = await startWalkUp(t);
+  await insert(50);
+  await shows(ready);
+  copy(3);
+  await shows(/Credit left €0\.05 Insert €0\.10/);
+  assert.equal(copy(1)?.refused, "copier-closed");
+  await running().terminal.card("C0FFEE");
+  assert.match(text(), /Credit left €0\.05/);
+  await shows(/Your change €0\.05/);
+  await shows(/Hold up your card/);
+  await press("0#");
+  await shows(/Insert €0\.15/);
+  await press("*");
+  assert.match(text(), /Hold up your card/);
+  assert.equal(machine.given, 1);
+});
+
+test("a restart shows the credit again, and then the same voucher for what the hopper lacked", async (t) => {
+  const { shows, press, insert, machine, restart, text } = await startWalkUp(t);
+  machine.stock = 4;
+  await insert(100);
+  await shows(ready);
+  await restart();
+  await shows(/Credit left €1\.00 Start/);
+  await press("*");
+  await shows(/Voucher €0\.80 \S+ Your change €0\.20/);
+  await press("*");
+  const code = /€0\.80 (\S+)/.exec(text())?.[1] ?? assert.fail("a second touch cleared the voucher");
+  await restart();
+  await shows(new RegExp(`Voucher €0\\.80 ${code} Your change €0\\.20`));
+});
+
+test("a hopper that falls silent sends the visitor to the desk with a code, and no voucher doubles its coins", async (t) => {
+  const { shows, press, insert, machine, world } = await startWalkUp(t);
+  await insert(100);
+  await shows(ready);
+  machine.isCut = true;
+  await press("*");
+  await shows(/could not be given.* Your code \d{6}/);
+  assert.ok(world.rows.every((row) => !("voucher" in row)));
+});
+
+test("a bank card is debited with the first copy, and not at all without one", async (t) => {
+  const { shows, press, copy, reader, machine } = await startWalkUp(t);
+  await shows(/# Photocopy/);
+  await press("#2");
+  await shows(/Credit left €0\.75 Start/);
+  await press("*");
+  await shows(/Hold up your card/);
+  assert.deepEqual([reader.acts.splice(0), machine.given], [["authorise 75", "revert"], 0]);
+  await press("#2");
+  await shows(ready);
+  copy(4);
+  await shows(/Credit left €0\.15/);
+  await press("*");
+  // The till has taken no cash, so it gives none.
+  await shows(/Voucher €0\.15/);
+  assert.deepEqual(reader.acts, ["authorise 75", "take"]);
+});
+
+test("a phone opens the copier once it has paid and the terminal is free, and keeps its rest", async (t) => {
+  const { shows, press, insert, copy, running, world, by, machine, clock } = await startWalkUp(t);
+  const { point, visits, core } = running();
+  const user = await visits.beginAtTerminal("en");
+  assert.ok(!isRefusal(user));
+  await insert(10);
+  await shows(/Insert €0\.05/);
+  assert.equal(point.admit(user)?.refused, "account-limit-reached");
+  world.must({
+    name: "top-up",
+    by,
+    id: "phone" as CommandId,
+    user: user.id,
+    amount: money(10_000),
+    reason: "phone",
+  });
+  assert.equal(point.admit(user)?.refused, "terminal-busy");
+  await press("*");
+  await shows(/Hold up your card/);
+  await press("#");
+  assert.equal(point.admit(user), undefined);
+  await shows(ready);
+  // A page that is counted in the very millisecond of the sign-in was made before it.
+  clock.advance(1);
+  assert.equal(copy(2), undefined);
+  await press("*");
+  await shows(/€0\.70 stays on your phone/);
+  assert.equal(machine.given * 5, 10);
+
+  const ticket = point.offer?.phone?.split("=")[1] ?? "";
+  assert.equal(readCopierTicket(core, ticket), "hall");
+  assert.equal(readCopierTicket(core, ticket.replace("hall", "cdi")), undefined);
+  clock.advance(30 * 60_000);
+  assert.equal(readCopierTicket(core, ticket), undefined);
+});

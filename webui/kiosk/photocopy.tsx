@@ -1,0 +1,139 @@
+// Screens of a photocopy without an account: the ways to pay, and then the credit that counts down.
+import { Fragment } from "react";
+import {
+  changeSentence,
+  coinLabel,
+  listTariff,
+  nextStepSentence,
+} from "../../daemon/words/photocopy-sentences.ts";
+import { AmountList, ShareBar } from "./amounts.tsx";
+import { Heading, KeyBadge, TouchButton } from "./controls.tsx";
+import { KeyBar } from "./frame.tsx";
+import { usePress } from "./keys.ts";
+import QrCode from "../shared/qr-code.tsx";
+import phone from "./code.module.css";
+import css from "./kiosk.module.css";
+import type { ScreenOf } from "./screens.ts";
+import look from "./walk-up.module.css";
+import { useWording } from "./wording.ts";
+
+interface CopyingProps {
+  readonly screen: ScreenOf<"copying">;
+}
+
+/** The slot's larger values are notes, which are not drawn. */
+const maxCoinsDrawn = 6;
+
+export function CopyingScreen({ screen }: CopyingProps) {
+  const wording = useWording();
+  const { offer, left, change, copied, coins } = screen;
+  const isUnpaid = left === 0 && !coins && !copied?.pages && (!copied || copied.obstacle === "credit");
+  return (
+    <>
+      <div className={look.columns}>
+        {offer && isUnpaid ? <WaysToPay screen={screen} offer={offer} /> : <Credit screen={screen} />}
+      </div>
+      <KeyBar
+        badge="*"
+        note={change > 0 ? wording.say("photocopy.returns", { amount: wording.money(change) }) : undefined}
+        aside={offer && <AmountList kind="tariff" rows={listTariff(wording, offer)} />}
+      />
+    </>
+  );
+}
+
+function WaysToPay({
+  screen,
+  offer,
+}: CopyingProps & { readonly offer: NonNullable<ScreenOf<"copying">["offer"]> }) {
+  const wording = useWording();
+  const { say, language } = wording;
+  const ways = Object.entries({
+    coins: offer.coins && (
+      <>
+        <h2 className={look.name}>{nextStepSentence(wording, screen)}</h2>
+        <div className={look.coins}>
+          {offer.coins.taken.slice(0, maxCoinsDrawn).map((coin) => (
+            <span key={coin}>{coinLabel(language, coin)}</span>
+          ))}
+        </div>
+        <p>{changeSentence(wording, offer)}</p>
+      </>
+    ),
+    card: screen.cardAmounts.length > 0 && <BankCard screen={screen} />,
+    phone: offer.phone && (
+      <>
+        <h2 className={look.name}>{say("photocopy.phone")}</h2>
+        <QrCode className={phone.code} text={offer.phone} label={say("photocopy.phone")} />
+        <p className={`${css.text} ${look.roomy}`}>{say("photocopy.phone.hint")}</p>
+      </>
+    ),
+  }).filter(([, way]) => way);
+  return (
+    <>
+      <div className={css.unseen}>
+        <Heading>{say("photocopy.title")}</Heading>
+      </div>
+      {ways.map(([name, way], index) => (
+        <Fragment key={name}>
+          {index > 0 && ways.length === 2 && <span className={look.or}>{say("photocopy.or")}</span>}
+          <section className={look.plate}>{way}</section>
+        </Fragment>
+      ))}
+    </>
+  );
+}
+
+function BankCard({ screen: { cardAmounts, declined } }: CopyingProps) {
+  const { say, money } = useWording();
+  const press = usePress();
+  return (
+    <>
+      <h2 className={look.name}>{say(declined ? "photocopy.declined" : "photocopy.card")}</h2>
+      <div className={look.amounts}>
+        {cardAmounts.map((amount, index) => (
+          <TouchButton key={amount} onClick={() => press(String(index + 1))}>
+            {money(amount)} <KeyBadge of={String(index + 1)} />
+          </TouchButton>
+        ))}
+      </div>
+      <p className={`${css.text} ${look.roomy}`}>{say("photocopy.card.hint")}</p>
+    </>
+  );
+}
+
+function Credit({ screen }: CopyingProps) {
+  const wording = useWording();
+  const { say, money } = wording;
+  const { offer, left, copied, cardAmounts } = screen;
+  const spent = copied?.amount ?? 0;
+  const pagesAt = (price: number): number => Math.max(0, Math.floor(left / price) - (offer?.runsOn ?? 0));
+  const bill = [
+    [say("photocopy.paid"), money(left + spent)],
+    [say("photocopy.pages", { n: copied?.pages ?? 0 }), money(0 - spent)],
+    [say("photocopy.rest"), money(left)],
+  ] as const;
+  return (
+    <>
+      <div className={look.said} role="status">
+        <p className={css.text}>{say("photocopy.left")}</p>
+        <p className={look.sum}>{money(left)}</p>
+        <ShareBar part={left} whole={left + spent} />
+        {offer && offer.mono > 0 && (
+          <p className={`${css.text} ${look.roomy}`}>
+            {offer.color
+              ? say("photocopy.worth.color", { n: pagesAt(offer.mono), color: pagesAt(offer.color) })
+              : say("photocopy.worth", { n: pagesAt(offer.mono) })}
+          </p>
+        )}
+        <h1 className={look.name}>{nextStepSentence(wording, screen)}</h1>
+      </div>
+      <div className={look.plate}>
+        {cardAmounts.length > 0 ? <BankCard screen={screen} /> : <AmountList kind="bill" rows={bill} />}
+        {offer?.coins && cardAmounts.length === 0 && (
+          <p className={`${css.text} ${look.roomy}`}>{say("photocopy.add")}</p>
+        )}
+      </div>
+    </>
+  );
+}
