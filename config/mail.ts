@@ -125,6 +125,10 @@ export const mailToPrint = section({
     "The address to which people mail documents that they want to print; absent: none.",
     "documents@site.example",
   ),
+  visitors: booleanSetting(
+    false,
+    "Whether people without an account may mail documents too. Only a proven sender gets a visit and its code. It needs visits.open and a server that sends mail.",
+  ),
   listen: listenSetting("Where mail for that address arrives by SMTP; absent: nowhere.", "0.0.0.0:2525")
     .optional()
     .register(scopes, ofBox),

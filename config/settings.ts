@@ -87,6 +87,7 @@ export const liveSettingNames: ReadonlySet<string> = new Set([
   "mailToPrint.trustedService",
   "mailToPrint.trustedRelays",
   "mailToPrint.signIn",
+  "mailToPrint.visitors",
   ...["provider", "tenant", "clientId", "secret", "secretEndsOn"].map((name) => `mail.oauth.${name}`),
   "registration.open",
   "registration.domains",

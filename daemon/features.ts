@@ -217,6 +217,7 @@ async function startDocumentFeatures(
     ...shared,
     ...scansService,
     visits,
+    mailedVisits: base.people.mailedVisits,
     signedInPeople: base.signIn.signedInPeople,
     identify,
     listen,

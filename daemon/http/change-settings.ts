@@ -21,6 +21,7 @@ const settingsOfLevel4: readonly string[] = [
   "network.proxyUser",
   "network.proxyPassword",
   "people.recoveryByStick",
+  "mailToPrint.visitors",
   "people.secondFactorForHeads",
   "people.strictSenders",
   "scans.strictOwners",

@@ -25,7 +25,8 @@ test("inline, forwarded and winmail.dat attachments are held with a price, or pr
   const port = await freePort();
   const config = `${hallConfig}language: en
 mail: { server: 127.0.0.1, port: ${answers.port}, encryption: none, sender: print@school.example }
-mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${port}", trustedService: mx, trustedRelays: [127.0.0.1] }
+visits: { open: true }
+mailToPrint: { visitors: true, address: documents@school.example, listen: "127.0.0.1:${port}", trustedService: mx, trustedRelays: [127.0.0.1] }
 `;
   const { box } = await startHall(t, { box: { config } });
   const email = "amelie@school.example";
@@ -74,5 +75,15 @@ mailToPrint: { address: documents@school.example, listen: "127.0.0.1:${port}", t
   assert.match(
     await send("Direct", attachedPart("Now.txt", "text/plain", page)),
     /^“Now\.txt” (?:is being printed at hall:|was printed at hall: 1 page,) €0\.05\./,
+  );
+
+  // Without the address on an account its mail is a visitor's, which waits for payment on any queue.
+  await box.client.call("PATCH /api/v1/users/{login}", {
+    params: { login: "amelie" },
+    body: { email: "other@school.example" },
+  });
+  assert.match(
+    await send("Visit", attachedPart("Ticket.txt", "text/plain", page)),
+    /Your code: \d{6}\s+1 document: €0\.05 at hall\..*http:\S+\/guest#visit=\S+/s,
   );
 });

@@ -6,6 +6,7 @@ import { type Config, type LayeredConfig, loadLayers } from "../../config/index.
 import type { Accounting } from "../../daemon/accounting.ts";
 import type { BoxId } from "../../daemon/domain/ids.ts";
 import { Registration } from "../../daemon/features/people/registration.ts";
+import { MailedVisits } from "../../daemon/features/people/mailed-visits.ts";
 import { Visits } from "../../daemon/features/people/visits.ts";
 import type { Clock } from "../../daemon/runtime/clock.ts";
 import type { Log } from "../../daemon/runtime/log.ts";
@@ -27,7 +28,9 @@ interface MailParts {
 
 export function createMailServices(
   parts: MailParts,
-): Pick<BoxParts, "mailer" | "mailbox" | "registration" | "visits"> & { readonly config: Config } {
+): Pick<BoxParts, "mailer" | "mailbox" | "registration" | "visits" | "mailedVisits"> & {
+  readonly config: Config;
+} {
   const { config } = loadLayers([]) as LayeredConfig;
   const mailer = new Mailer({
     ...parts,
@@ -43,6 +46,7 @@ export function createMailServices(
     mailer,
     mailbox: new WatchedMailbox({ ...parts, config, tokens: noTokens }),
     visits,
+    mailedVisits: new MailedVisits({ ...parts, secrets, mailer, config, random }, visits),
     registration: new Registration({ ...parts, secrets, mailer, config, random }),
   };
 }

@@ -22,6 +22,7 @@ const VisitReceiptPage = lazySection(
   () => import("./visit-receipt.tsx").then((file) => file.VisitReceiptPage),
   640,
 );
+const VisitLinkPage = lazySection(() => import("./visit-link.tsx").then((file) => file.VisitLinkPage), 640);
 const TrustPage = lazySection(() => import("./trust.tsx").then((file) => file.TrustPage), 640);
 const AddPrinterPage = lazySection(
   () => import("./add-printer.tsx").then((file) => file.AddPrinterPage),
@@ -31,6 +32,8 @@ const AddPrinterPage = lazySection(
 const WelcomePage = lazySection(() => import("./welcome.tsx").then((file) => file.WelcomePage), 640);
 
 function GuestPage() {
+  const link = /^#visit=([\w-]+)/.exec(location.hash)?.[1];
+  if (link) return <VisitLinkPage link={link} />;
   if (location.search === "?receipt") return <VisitReceiptPage />;
   if (findCopierTicket() !== undefined) return <VisitCopierPage />;
   return (

@@ -74,6 +74,7 @@ export function VisitStartPage({ entered }: { readonly entered: (session: Sessio
       </Title>
       <Text>{data?.open === false ? say("visit.off") : say("visit.hint")}</Text>
       {data && data.prices.length > 0 && <PriceTable prices={data.prices} />}
+      {data?.mailAddress && <Text>{say("visit.by-mail", { address: data.mailAddress })}</Text>}
       <Anchor href="/" py={10}>
         {say("visit.sign-in")}
       </Anchor>

@@ -22,6 +22,7 @@ export const triesPerReader: TryLimit = { most: 20, withinMs: quarterHourMs };
 const triesPerBox: TryLimit = { most: 100, withinMs: 4 * quarterHourMs };
 /** Leaves room for a class behind one address, which alone cannot reach the limit of the box. */
 const requestsPerAddress: TryLimit = { most: 40, withinMs: quarterHourMs };
+export const mailsPerVisitor: TryLimit = { most: 10, withinMs: quarterHourMs };
 const requestsPerBox: TryLimit = { most: 400, withinMs: 4 * quarterHourMs };
 
 /**
@@ -51,6 +52,8 @@ const lockTable = {
   scanner: { prefix: "scanner", of: "place", limit: triesPerReader },
   "visits-of-address": { prefix: "visit", of: "place", limit: requestsPerAddress },
   visits: { prefix: "visits", of: "place", limit: requestsPerBox },
+  /** Visitors' mails have a count of their own, so that a flood of them shuts out nobody who is on the spot. */
+  "visitors-mails": { prefix: "mailing", of: "place", limit: triesPerBox },
   "registrations-of-address": { prefix: "registering", of: "place", limit: requestsPerAddress },
   registrations: { prefix: "registrations", of: "place", limit: requestsPerBox },
 } as const satisfies Record<string, { prefix: string; of: "user" | "place"; limit: TryLimit }>;

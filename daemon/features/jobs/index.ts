@@ -22,7 +22,8 @@ export { isToBeDeleted } from "./job-stop.ts";
 export { buildJobView } from "./job-view.ts";
 export type { JobsService } from "./service.ts";
 
-interface JobsNeeds extends Pick<JobsService, "addresses" | "printers" | "visits" | "scans"> {
+interface JobsNeeds
+  extends Pick<JobsService, "addresses" | "printers" | "visits" | "mailedVisits" | "scans"> {
   readonly certificates: Certificates;
   readonly printing: Printing;
   readonly signIn: SignIn;
@@ -50,6 +51,7 @@ export async function start(core: StartupCore, needs: JobsNeeds): Promise<JobsSe
     addresses,
     printers,
     visits,
+    mailedVisits: needs.mailedVisits,
     scans,
     plainSenders,
     addressWatch,

@@ -1,5 +1,7 @@
 // Writes the answer to a mail with documents: what became of each, its price and payer, and where to print it.
 // Prices and refusals come from the same explanation that the portal and the terminals show.
+import { defined } from "../../domain/defined.ts";
+import { hourMs } from "../../domain/time-units.ts";
 import type { JobId, PrinterName } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/jobs/job.ts";
 import { money } from "../../domain/money/money.ts";
@@ -9,14 +11,15 @@ import type { User } from "../../domain/people/user.ts";
 import { printerDisplayName } from "../../http/printer-titles.ts";
 import type { MailContents } from "../../runtime/mail/received/mail-documents.ts";
 import type { EndedJob } from "../../state/job-index.ts";
-import { formatMoney } from "../../words/format.ts";
+import { formatMoney, formatWhen } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { chooseLanguage } from "../../words/offered-languages.ts";
 import { type OfferedJob, offerSentences } from "../../words/offered-pages.ts";
 import { purseLabel } from "../../words/purses.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { effectSentences } from "../../words/rule-effect.ts";
-import { publicOrigin } from "../network/index.ts";
+import { linkOrigin, publicOrigin } from "../network/index.ts";
+import { computeVisitBill, priceVisitDocuments } from "../people/index.ts";
 import { isPrinterDown, printersForJob } from "./job-printers.ts";
 import { quoteJobs } from "./job-quotes.ts";
 import { listJobWays } from "./job-ways.ts";
@@ -46,6 +49,8 @@ export interface MailResult extends Omit<MailContents, "documents"> {
   readonly subject: string;
   readonly user: User | undefined;
   readonly isProven: boolean;
+  /** Set for a sender without an account, where visitors may mail. `user` is then their visit, if any. */
+  readonly isVisitor?: boolean;
   readonly submitted: readonly SubmittedDocument[];
   /** The titles of the documents that exceed the limit for one mail. */
   readonly surplus: readonly string[];
@@ -56,7 +61,7 @@ export interface MailResult extends Omit<MailContents, "documents"> {
 interface Writer {
   readonly context: JobsContext;
   readonly language: Language;
-  readonly user: User;
+  readonly user: User | undefined;
 }
 
 type Sentence = string | false | undefined;
@@ -64,7 +69,7 @@ const join = (sentences: readonly Sentence[]): string => sentences.filter(Boolea
 
 /** Waits until the documents have their prices, and sends the answer. */
 export async function answerMail(context: JobsContext, result: MailResult): Promise<void> {
-  const { to, subject, user } = result;
+  const { to, subject, user, isVisitor } = result;
   const language = chooseLanguage(context, user);
   const ids = result.submitted.flatMap(({ outcome }) =>
     outcome === "not-stored" || isRefusal(outcome) ? [] : outcome,
@@ -72,9 +77,11 @@ export async function answerMail(context: JobsContext, result: MailResult): Prom
   await waitForAll(context, ids, pageCountWaitMs, isCounted);
   await waitForAll(context, ids, releaseWaitMs, (job) => !(job && isAboutToPrint(context, job, language)));
   const paragraphs =
-    user && !user.closed
+    isVisitor || (user && !user.closed)
       ? describeMail({ context, language, user }, result, ids)
       : [say(language, "mail.print.unknown")];
+  const visit = isVisitor ? user : undefined;
+  const ending = visit ? describeVisit(context, language, visit) : [publicOrigin(context)];
   const answer = {
     to,
     language,
@@ -82,13 +89,50 @@ export async function answerMail(context: JobsContext, result: MailResult): Prom
       subject === ""
         ? say(language, "mail.print.subject")
         : `Re: ${subject.slice(0, 200).replace(/^re ?: ?/i, "")}`,
-    text: [...paragraphs, publicOrigin(context)].filter(Boolean).join("\n\n"),
+    text: [...paragraphs, ...ending].filter(Boolean).join("\n\n"),
   };
-  await context.mailer.send(answer, { priority: "awaited" });
+  const forgetAt = isVisitor ? (visit?.endsAt ?? context.clock.now() + hourMs) : undefined;
+  await context.mailer.send(answer, { priority: "awaited", ...defined({ forgetAt }) });
+}
+
+/** Tells a visitor their code, the bill of the whole visit, its end, and the link to their page. */
+function describeVisit(context: JobsContext, language: Language, user: User): Sentence[] {
+  const { documents: n, total, due, printer } = computeVisitBill(context, user);
+  const writer = { context, language, user };
+  const origin = publicOrigin(context) ?? linkOrigin(context);
+  return [
+    say(language, "mail.visit.code", { code: context.visits.codeOf(user) ?? "" }),
+    n > 0 &&
+      join([
+        say(language, "mail.visit.total", {
+          n,
+          price: formatPrice(writer, total),
+          printer: printerDisplayName(context, printer as PrinterName),
+        }),
+        due !== total && say(language, "mail.visit.due", { due: formatPrice(writer, due) }),
+        say(language, "mail.visit.how"),
+      ]),
+    user.endsAt !== undefined &&
+      say(language, "mail.visit.until", { until: formatWhen(language, user.endsAt, context.zone) }),
+    say(language, "mail.visit.page"),
+    `${origin}/guest#visit=${context.mailedVisits.linkOf(user.id)}`,
+  ];
+}
+
+/** A visitor pays later, so missing credit is no refusal. The price is the one on the visitor's page. */
+function describeVisitorsJob(writer: Writer, visitor: User, { id, title }: Job, n: number): string {
+  const { context, language } = writer;
+  const at = computeVisitBill(context, visitor).printer as PrinterName | undefined;
+  const priced = at && priceVisitDocuments(context, visitor, at, language).find((each) => each.id === id);
+  if (!at || !priced)
+    return join([say(language, "mail.print.taken", { title }), say(language, "portal.printers.none")]);
+  if (priced.refused) return say(language, "mail.print.not-together", { title, sentence: priced.refused });
+  const printer = printerDisplayName(context, at);
+  return say(language, "mail.print.ready", { title, n, price: formatPrice(writer, priced.price), printer });
 }
 
 /** Waits until each job has ended or is ready. A job that was just accepted is not in the state yet. */
-async function waitForAll(
+export async function waitForAll(
   { accounting, clock }: JobsContext,
   ids: readonly JobId[],
   ms: number,
@@ -118,7 +162,7 @@ const refusalAt = ({ sentence, lacks, approval }: JobPlace): string | undefined 
 
 function describeMail(writer: Writer, result: MailResult, ids: readonly JobId[]): Sentence[] {
   const { context, language } = writer;
-  const { submitted, unread, surplus, logos, problem, isProven } = result;
+  const { submitted, unread, surplus, logos, problem, isProven, isVisitor } = result;
   if (problem) return [say(language, `mail.print.${problem}`)];
   const waiting = ids
     .flatMap((id) => context.accounting.query({ name: "job", id }) ?? [])
@@ -132,7 +176,7 @@ function describeMail(writer: Writer, result: MailResult, ids: readonly JobId[])
         ? describeRefusal(writer, title, outcome)
         : describeJob(writer, title, outcome);
     }),
-    waiting.length > 1 && describeTotal(writer, waiting),
+    !isVisitor && waiting.length > 1 && describeTotal(writer, waiting),
     ...unread
       .slice(0, maxNamedFiles)
       .map(({ title, why }) => notTaken(title || result.subject, say(language, `mail.print.unread.${why}`))),
@@ -145,7 +189,7 @@ function describeMail(writer: Writer, result: MailResult, ids: readonly JobId[])
       }),
     submitted.length === 0 && unread.length === 0 && say(language, "mail.print.nothing"),
     logos > 0 && say(language, "mail.print.logos", { n: logos }),
-    waiting.length > 0 && say(language, isProven ? "mail.print.how" : "mail.print.confirm"),
+    !isVisitor && waiting.length > 0 && say(language, isProven ? "mail.print.how" : "mail.print.confirm"),
   ];
 }
 
@@ -167,6 +211,8 @@ function describeJob(writer: Writer, title: string, id: JobId): string {
   if (problem !== undefined) return describeRefusal(writer, title, refuse(problem));
   if (!job || !facts) return say(language, "mail.print.uncounted", { title });
   const reserved = job.reservation && context.accounting.query({ name: "reservation", id: job.reservation });
+  if (!reserved && writer.user?.visit !== undefined)
+    return describeVisitorsJob(writer, writer.user, job, facts.pages.length);
   if (!reserved) return describeWaitingJob(writer, title, job, facts.pages.length);
   const { total: price, offered: offer, purse } = reserved.quote;
   const printer = printerDisplayName(context, reserved.printer);
@@ -222,7 +268,7 @@ function describeWaitingJob(writer: Writer, title: string, job: Job, n: number):
 /** Says what a quota offers of a job, and who pays the rest unless its owner does. */
 function describePayer({ context, language, user }: Writer, job: OfferedJob, purse?: Purse): Sentence[] {
   const offer = offerSentences({ language, currency: context.currency }, job);
-  if (purse === undefined || purse === "credit") return [...offer];
+  if (!user || purse === undefined || purse === "credit") return [...offer];
   const choices = context.accounting.query({ name: "purses", user: user.id, chosen: purse })?.choices;
   const payer = purseLabel(language, purse, choices?.find((choice) => choice.purse === purse)?.title);
   return [...offer, say(language, "purse.paid-by", { payer })];
@@ -232,7 +278,7 @@ function describePayer({ context, language, user }: Writer, job: OfferedJob, pur
 function describeTotal(writer: Writer, jobs: readonly Job[]): Sentence {
   const { context, language, user } = writer;
   const refs = jobs.map(({ id }) => ({ id }));
-  const [quote] = finishAtOnce(quoteJobs(context, user.id, refs, language));
+  const [quote] = user ? finishAtOnce(quoteJobs(context, user.id, refs, language)) : [];
   if (quote?.jobs.length !== jobs.length) return undefined;
   const printer = printerDisplayName(context, quote.printer);
   const { missing } = quote.printable;

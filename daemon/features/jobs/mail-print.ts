@@ -27,14 +27,16 @@ import type { MailOutcome } from "../../runtime/mail/received/smtp-listener.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { say } from "../../words/index.ts";
 import { findSendingScanner, isForAnotherBox, takeMailedScans } from "../scans/index.ts";
-import { answerMail, type MailResult, type SubmittedDocument } from "./mail-answer.ts";
+import { answerMail, type MailResult, type SubmittedDocument, waitForAll } from "./mail-answer.ts";
 import type { JobsContext } from "./service.ts";
+import { chooseUploadQueue, uploadDocument } from "./upload-rules.ts";
 import { identifySender } from "../../printing/jobs/job-sender.ts";
 
 /**
  * Maximum documents taken from one mail. More is probably a mistake, and would flood the user's job list.
  */
 const maxDocuments = 20;
+const recordWaitMs = 5_000;
 const fetchEveryMs = 30_000;
 
 /**
@@ -75,23 +77,50 @@ export async function printMail(
   // A group address also passes on mail that is not meant for printing, and which needs no answer.
   if (mail.isFromList && !(user && hasDocuments)) return "done";
   const proof = to === mail.from ? await verifySender() : "named";
-  // If DNS did not answer, try the mail again later, but only if a known user's documents depend on it.
-  if (proof === "unknown" && user && hasDocuments && !fetched?.isOverdue) return "later";
+  const isVisitor = (!user || user.closed) && !mail.isFromList && context.mailedVisits.isOpen;
+  // Only programs send with an empty return path (RFC 3834).
+  if (isVisitor && origin?.returnPath === "") return "done";
+  // If DNS did not answer, try the mail again later, but only if somebody's documents depend on it.
+  if (proof === "unknown" && (user || isVisitor) && hasDocuments && !fetched?.isOverdue) return "later";
   const isProven = proof === "proven";
+  if (isVisitor) return isProven ? takeOnce(context, mail, () => takeVisitorMail(context, mail, to)) : "done";
   return takeOnce(context, mail, async () => {
     const submitted =
       user && !user.closed
         ? await submitDocuments(context, mail, { user, isProven, address: origin?.address ?? "" })
         : [];
-    const { subject, unread, logos } = mail;
-    const surplus = mail.documents.slice(maxDocuments).map(({ title }) => title);
     // Reply only to a known user or a verified sender, because a reply to a forged address would reach
     // somebody who sent nothing.
     if (user || isProven)
-      answerInBackground(context, { to, subject, user, isProven, submitted, surplus, unread, logos });
+      answerInBackground(context, { ...summarizeMail(mail), to, user, isProven, submitted });
     return "done";
   });
 }
+
+/** Adds the documents of a proven sender without an account to their visit. A mail above a limit waits. */
+async function takeVisitorMail(context: JobsContext, mail: ReceivedMail, to: string): Promise<MailOutcome> {
+  const { mailedVisits } = context;
+  if (isRefusal(await mailedVisits.admit(to))) return "later";
+  const user = mail.documents.length > 0 ? await mailedVisits.findOrBegin(to) : undefined;
+  if (isRefusal(user)) return "later";
+  const submitted = user ? await submitDocuments(context, mail, { user, isProven: true, address: "" }) : [];
+  answerInBackground(context, {
+    ...summarizeMail(mail),
+    to,
+    user,
+    isProven: true,
+    isVisitor: true,
+    submitted,
+  });
+  return "done";
+}
+
+const summarizeMail = ({ subject, unread, logos, documents }: ReceivedMail) => ({
+  subject,
+  unread,
+  logos,
+  surplus: documents.slice(maxDocuments).map(({ title }) => title),
+});
 
 /** Finds the address to answer, and the user who has it. Undefined for a program or several authors. */
 function findAuthor(
@@ -158,7 +187,8 @@ async function submitDocuments(
   { documents, subject }: ReceivedMail,
   { user, isProven, address }: MailSender,
 ): Promise<SubmittedDocument[]> {
-  const queue = context.accounting.query({ name: "default-queue" });
+  const queue = chooseUploadQueue(context, user, undefined);
+  const account = user.visit === undefined ? accountInSubject.exec(subject)?.[1]?.trim() : undefined;
   const way = isProven ? "signed-mail" : "unsigned-mail";
   const sender = identifySender({ way, user, named: user.login, address }, context.accounting);
   const submitted: SubmittedDocument[] = [];
@@ -167,18 +197,19 @@ async function submitDocuments(
     const submit = async (): Promise<SubmittedDocument["outcome"]> => {
       if (!queue) return notFound("queue", "");
       if (!hasStrength(sender.strength, queue.leastStrength)) return refuse("strength-too-low");
-      const job = await context.upload({
-        user,
-        queue,
+      const job = await uploadDocument(context, user, queue.name, {
         title,
         address,
         document: toStream(content),
         declared,
         sender,
         source: "mail",
-        account: accountInSubject.exec(subject)?.[1]?.trim() || undefined,
+        account: account || undefined,
       });
-      return isRefusal(job) ? job : job.id;
+      if (isRefusal(job)) return job;
+      // A visit's limits count the jobs in the state, so its next document waits until this one is there.
+      if (user.visit !== undefined) await waitForAll(context, [job.id], recordWaitMs, Boolean);
+      return job.id;
     };
     // If one document fails, the others are still submitted, and the answer names the one that failed.
     const outcome = await submit().catch((error: unknown) => {

@@ -40,7 +40,7 @@ interface JobLocks {
 export interface JobsService
   extends Pick<NetworkService, "certificates" | "addresses">,
     Pick<PrintersService, "printers">,
-    Pick<PeopleService, "visits">,
+    Pick<PeopleService, "visits" | "mailedVisits">,
     Pick<ScansService, "scans"> {
   /** Resolves once the price is reserved. Delivery and charging continue in the background. */
   readonly release: (request: IdempotentReleaseRequest) => Promise<ReservationAnswer | Refusal>;

@@ -390,8 +390,15 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   // Visits, in which somebody prints without an account.
 
-  "GET /api/v1/visits": ({ visits: { isOpen, queue }, documentFormats, accounting, config }) => ({
+  "GET /api/v1/visits": ({
+    visits: { isOpen, queue },
+    mailedVisits,
+    documentFormats,
+    accounting,
+    config,
+  }) => ({
     open: isOpen,
+    ...defined({ mailAddress: mailedVisits.isOpen ? config.mailToPrint.address : undefined }),
     keepHours: config.visits.keepHours,
     prices:
       isOpen && queue
@@ -399,6 +406,14 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
         : [],
     documentFormats: [...documentFormats],
   }),
+
+  "POST /api/v1/visits/link": (context, { browser, body: { link } }) => {
+    const user = context.mailedVisits.findByLink(link);
+    if (user?.visit === undefined) return notFound("visit", "");
+    context.recordSecurityEvent({ kind: "sign-in", way: "web", user, address: browser.address });
+    browser.remember("session", link);
+    return buildSessionView(context, user, user.visit);
+  },
 
   "POST /api/v1/visits": async (context, { browser, language }) => {
     const token = context.secrets.newToken();

@@ -8,6 +8,7 @@ import { startClosingEndedUsers } from "./account-closing.ts";
 import { CardClaims } from "./card-conflicts.ts";
 import { CardBinding } from "./card-enrolment-at-terminal.ts";
 import { CardReading } from "./card-enrolment-from-web.ts";
+import { MailedVisits } from "./mailed-visits.ts";
 import { Registration } from "./registration.ts";
 import type { PeopleService } from "./service.ts";
 import { Visits } from "./visits.ts";
@@ -18,7 +19,7 @@ export type { CardReading } from "./card-enrolment-from-web.ts";
 export { handlers } from "./handlers.ts";
 export type { PeopleService } from "./service.ts";
 export { randomDigits } from "./sign-in-code-generator.ts";
-export { computeVisitBill } from "./visit-bill.ts";
+export { computeVisitBill, priceVisitDocuments } from "./visit-bill.ts";
 export type { Visits } from "./visits.ts";
 
 interface PeopleNeeds extends Pick<PeopleService, "printers" | "documentFormats"> {
@@ -37,6 +38,7 @@ export function start(core: StartupCore, { signIn, printers, documentFormats }: 
   const { accounting, secrets, clock, log, shutdown } = core;
   shutdown.add("ended accounts", startClosingEndedUsers(core).stop);
   const cardClaims = new CardClaims(clock, log.child("people"));
+  const visits = new Visits(core);
   return {
     ...signIn,
     printers,
@@ -46,6 +48,7 @@ export function start(core: StartupCore, { signIn, printers, documentFormats }: 
     binding: new CardBinding({ accounting, secrets, clock, claims: cardClaims }),
     cardNumberTries: new SignInAttempts(core),
     registration: new Registration(core),
-    visits: new Visits(core),
+    visits,
+    mailedVisits: new MailedVisits(core, visits),
   };
 }

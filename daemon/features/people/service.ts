@@ -6,6 +6,7 @@ import type { PrintersService } from "../printers/index.ts";
 import type { SessionService, SignInService } from "../sign-in/index.ts";
 import type { CardClaims } from "./card-conflicts.ts";
 import type { CardReading } from "./card-enrolment-from-web.ts";
+import type { MailedVisits } from "./mailed-visits.ts";
 import type { Registration } from "./registration.ts";
 import type { Visits } from "./visits.ts";
 
@@ -21,6 +22,7 @@ export interface PeopleService
   readonly cardNumberTries: Pick<SignInAttempts, "admit" | "attempt">;
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
   /** Printing without an account. */
+  readonly mailedVisits: MailedVisits;
   readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf">;
   /** The formats that the box accepts, as media types. */
   readonly documentFormats: readonly string[];

@@ -71,13 +71,19 @@ export class Visits {
   }
 
   async begin(visitor: Visitor): Promise<User | Refusal> {
-    const { config, box } = this.#parts;
+    const { box } = this.#parts;
     if (!this.isOpen) return refuse("visits-off");
     // Every request counts against the rate limit, whether or not it succeeds.
     const { address } = visitor;
     const counts = [...listAddressCounts(this.#parts, "visits-of-address", address), countOf("visits", box)];
     const refusal = await this.#tries.admit(counts, { way: "web", address });
-    return refusal ?? this.#open(visitor, config.visits.group || undefined, config.visits.keepHours);
+    return refusal ?? this.beginAdmitted(visitor);
+  }
+
+  /** Begins a visit that the settings allow and that has passed its rate limit. */
+  beginAdmitted(visitor: Visitor): Promise<User | Refusal> {
+    const { config } = this.#parts;
+    return this.#open(visitor, config.visits.group || undefined, config.visits.keepHours);
   }
 
   /**

@@ -29,6 +29,7 @@ export const signIn = {
   "locks.kind.setup-code": "Setup code, from this address",
   "locks.kind.scanner": "This scanner's password",
   "locks.kind.visits-of-address": "Printing without an account, from this address",
+  "locks.kind.visitors-mails": "Mailing documents without an account, at this box",
   "locks.kind.visits": "Printing without an account, at this box",
   "locks.kind.registrations-of-address": "New accounts, from this address",
   "locks.kind.registrations": "New accounts, at this box",

@@ -32,6 +32,7 @@ export const signIn: Translation<typeof english> = {
   "locks.kind.setup-code": "Code d'installation, depuis cette adresse",
   "locks.kind.scanner": "Mot de passe de ce scanner",
   "locks.kind.visits-of-address": "Impression sans compte, depuis cette adresse",
+  "locks.kind.visitors-mails": "Envoi par e-mail sans compte, à ce boîtier",
   "locks.kind.visits": "Impression sans compte, à ce boîtier",
   "locks.kind.registrations-of-address": "Nouveaux comptes, depuis cette adresse",
   "locks.kind.registrations": "Nouveaux comptes, à ce boîtier",

@@ -243,7 +243,8 @@ export class Mailer {
     const now = this.#parts.clock.now();
     const { refusal } = this.#servers;
     for (const pending of this.pending()) {
-      const { id, failedAt } = pending;
+      const { id, failedAt, forgetAt } = pending;
+      if (forgetAt !== undefined && now >= forgetAt) await this.#change(id, () => undefined);
       const failure = failedAt === undefined && findReasonToGiveUp(pending, refusal, now);
       if (failure) await this.#change(id, (current) => ({ ...current, failure, failedAt: now }));
       if (failedAt !== undefined && Math.abs(now - failedAt) >= keepFailedMs) await this.#remove(id);

@@ -11,6 +11,8 @@ export interface QueueOptions {
   readonly priority?: "awaited" | "bulk";
   /** When the mail's link or code stops working, in ms since 1970. It is not sent after that. */
   readonly expiresAt?: number;
+  /** When an undelivered mail is deleted with its address, instead of staying listed. */
+  readonly forgetAt?: number;
   /** The word by which the mail can be withdrawn. */
   readonly topic?: string;
 }

@@ -56,6 +56,10 @@ export const mailSettings = {
     label: "Address for documents by mail",
     what: "People send what they want to print there. Empty: none.",
   },
+  "mailToPrint.visitors": {
+    label: "People without an account can mail documents too",
+    what: "Verified senders get a code in reply. Needs printing without an account, and outgoing mail.",
+  },
   "mailToPrint.listen": {
     label: "Receive them by SMTP",
     what: "Address where the mail server delivers these emails. Empty: none.",

@@ -97,6 +97,10 @@ export const mailSettings = {
     what: "Chacun y envoie ce qu'il veut imprimer. Vide : aucune.",
     mustBe: "une adresse e-mail",
   },
+  "mailToPrint.visitors": {
+    label: "Accepter aussi les e-mails des personnes sans compte",
+    what: "Un expéditeur vérifié reçoit un code. Activez aussi l'impression sans compte et l'envoi d'e-mails.",
+  },
   "mailToPrint.listen": {
     label: "Les recevoir par SMTP",
     what: "Adresse où le serveur de messagerie remet ces e-mails. Vide : aucune.",

@@ -106,6 +106,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/visits": "apmkts",
   "POST /api/v1/visits": "apmkts",
   "POST /api/v1/visits/receipt": "apmkts",
+  "POST /api/v1/visits/link": "apmkts",
   "GET /api/v1/mail": "mts",
   "POST /api/v1/mail/trial": "mts",
   "POST /api/v1/mail/retry": "mts",

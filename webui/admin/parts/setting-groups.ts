@@ -68,7 +68,7 @@ const groups = {
     service: "mail-to-print",
     names: under(
       "mailToPrint",
-      "address server port encryption signIn user password listen listenTls onlyEncrypted trustedService trustedRelays",
+      "address server port encryption signIn user password visitors listen listenTls onlyEncrypted trustedService trustedRelays",
     ),
   },
   guests: { service: "guests", names: under("visits", "open keepHours queue group offered") },

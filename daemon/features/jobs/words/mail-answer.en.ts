@@ -36,4 +36,13 @@ export const mailAnswer = {
   "mail.print.unreadable": "Your mail can't be read. Attach the documents to a new one.",
   "mail.print.unknown": "This address belongs to nobody here. Ask at the front desk.",
   "mail.print.confirm": "Confirm the documents on your page: we could not check who sent this mail.",
+  "mail.visit.code": "Your code: {code}",
+  "mail.visit.total": {
+    one: "{n} document: {price} at {printer}.",
+    other: "{n} documents: {price} at {printer}.",
+  },
+  "mail.visit.due": "Left to pay: {due}.",
+  "mail.visit.how": "Bring this code to pay and print.",
+  "mail.visit.until": "Your documents are kept until {until}.",
+  "mail.visit.page": "Check your documents and choose options on your page. Keep this link to yourself:",
 } as const;

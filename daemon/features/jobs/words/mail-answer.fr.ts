@@ -40,4 +40,13 @@ export const mailAnswer = {
   "mail.print.unknown": "Cette adresse n'est associée à personne ici. Adressez-vous à l'accueil.",
   "mail.print.confirm":
     "Confirmez les documents sur votre page : l'expéditeur de cet e-mail n'a pas pu être vérifié.",
+  "mail.visit.code": "Votre code : {code}",
+  "mail.visit.total": {
+    one: "{n} document : {price} à {printer}.",
+    other: "{n} documents : {price} à {printer}.",
+  },
+  "mail.visit.due": "Reste à payer : {due}.",
+  "mail.visit.how": "Venez avec ce code pour payer et imprimer.",
+  "mail.visit.until": "Vos documents sont gardés jusqu'au {until}.",
+  "mail.visit.page": "Vérifiez vos documents et leurs options sur votre page. Gardez ce lien pour vous :",
 };

@@ -81,6 +81,15 @@ export const visitRoutes = defineRoutes("session", {
     permission: "none",
     answer: z.object({
       open: z.boolean(),
+      mailAddress: z
+        .string()
+        .exactOptional()
+        .meta(
+          note(
+            "Where visitors may mail documents",
+            "L'adresse où les visiteurs peuvent envoyer des documents",
+          ),
+        ),
       documentFormats: z.array(z.string()),
       keepHours: z
         .int()
@@ -98,6 +107,22 @@ export const visitRoutes = defineRoutes("session", {
     who: "anyone",
     permission: "none",
     ...usualSafeguards,
+    answer: sessionView,
+  },
+  "POST /api/v1/visits/link": {
+    summary: {
+      en: "Open the visit that began with a mail, by the link in the answer. Sets an HttpOnly cookie",
+      fr: "Ouvrir la visite commencée par e-mail, avec le lien de la réponse. Dépose un cookie HttpOnly",
+    },
+    who: "anyone",
+    permission: "none",
+    ...usualSafeguards,
+    body: z.strictObject({
+      link: z
+        .string()
+        .max(200)
+        .meta(note("What follows `#visit=` in the link", "Ce qui suit `#visit=` dans le lien")),
+    }),
     answer: sessionView,
   },
   "GET /api/v1/me/visit": {

@@ -2,6 +2,9 @@
 
 export const visits = {
   "thing.visit": "visit",
+  "visit.by-mail": "Or mail your documents to {address}. Your code comes in the reply.",
+  "visit.link.ended": "This link no longer works.",
+  "visit.link.again": "Send a document",
 
   "refused.visits-full": "Too many people are printing right now. Try again in a few minutes.",
   "refused.visits-off": "You need an account to print here.",

@@ -5,6 +5,9 @@ import type { visits as english } from "./visits.en.ts";
 
 export const visits: Translation<typeof english> = {
   "thing.visit": "visite",
+  "visit.by-mail": "Ou envoyez vos documents à {address}. Vous recevrez votre code en réponse.",
+  "visit.link.ended": "Ce lien n'est plus valable.",
+  "visit.link.again": "Envoyer un document",
 
   "refused.visits-full": "Trop de personnes impriment en ce moment. Réessayez dans quelques minutes.",
   "refused.visits-off": "Il faut un compte pour imprimer ici.",

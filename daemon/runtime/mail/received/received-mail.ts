@@ -25,7 +25,7 @@ export interface MailHeader {
   readonly subject: string;
   /** True for automatic mail such as an out-of-office reply. Answering it could cause a mail loop. */
   readonly isAutomatic: boolean;
-  /** True if the mail came through a group address or a mailing list. */
+  /** True if the mail came through a group address or a mailing list, or is a newsletter. */
   readonly isFromList: boolean;
   /** The author whose address a group has replaced with its own, as Google Groups does. Never proven. */
   readonly listAuthor: string | undefined;
@@ -77,7 +77,7 @@ export async function parseMailHeader(raw: Buffer): Promise<MailHeader | undefin
       /^multipart\/report/i.test(field("content-type") ?? "") ||
       ["junk", "auto_reply"].includes(precedence) ||
       (precedence === "bulk" && !isFromList),
-    isFromList,
+    isFromList: isFromList || field("list-unsubscribe") !== undefined,
     listAuthor: isFromList ? field("x-original-sender")?.toLowerCase() : undefined,
   };
 }

@@ -262,6 +262,7 @@ export const serverRecipes: Recipes = {
   "DELETE /webhooks/{hook}": addWebhook,
   "POST /webhooks/{hook}/send": addWebhook,
   "POST /session/link": mailLink,
+  "POST /visits/link": mailLink,
   "POST /session/entry": enterByCas,
   "POST /session/proof/entry": async (campus) => {
     const { caller, ...input } = await enterByCas(campus);

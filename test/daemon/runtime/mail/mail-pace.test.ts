@@ -139,6 +139,7 @@ test("a limit that lasts for days loses no mail, and a code that expired meanwhi
   assert.deepEqual([site.counts.refusals, site.mailer.outlook().doneAt], [1, testStart + dayMs]);
   assert.deepEqual(site.listFindings(site.mailer), ["needs mail-stuck", "advice mail-queue"]);
   await site.mailer.send(mailTo("newcomer"), { priority: "awaited", expiresAt: testStart + 30 * minuteMs });
+  await site.mailer.send(mailTo("visitor"), { forgetAt: testStart + 30 * minuteMs });
   await site.pass(hourMs, minuteMs);
   assert.ok(site.counts.refusals <= 11, `${site.counts.refusals} refusals`);
   const mailer = await site.start();
