@@ -1,5 +1,6 @@
 // `npm run demo`: starts a box for a fictional school with two years of history, prints one job end to end as
-// Amélie, then keeps serving. With --once, a box with one printer prints that job and exits.
+// Amélie, then keeps serving. With --once, a box with one printer prints that job and exits. With
+// --library, the place is a public library.
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,6 +11,7 @@ import { drawCrestPng } from "./demo/crest.ts";
 import { DemoDirectory, findFreePort } from "./demo/directory.ts";
 import { buildDemoPdf } from "./demo/documents.ts";
 import { reportDemoFailure } from "./demo/failure.ts";
+import { runLibraryDemo } from "./demo/library.ts";
 import { hasNetwork, openScreen, printDemoLinks, printShellHints } from "./demo/links.ts";
 import { openPastBox } from "./demo/past-box.ts";
 import { startStripe } from "./demo/payments/stripe-server.ts";
@@ -28,6 +30,7 @@ import { systemRandom } from "./runtime/random.ts";
 const { values: options } = parseArgs({
   options: {
     once: { type: "boolean", default: false },
+    library: { type: "boolean", default: false },
     json: { type: "boolean", default: false },
     /** Makes the box reachable from the local network. */
     lan: { type: "boolean", default: false },
@@ -35,6 +38,10 @@ const { values: options } = parseArgs({
 });
 const printLine = (line: string): void =>
   void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
+if (options.library && (options.once || options.json)) {
+  process.stderr.write("--library keeps serving, and goes with neither --once nor --json.\n");
+  process.exit(2);
+}
 const data = await mkdtemp(join(tmpdir(), "quoin-demo-"));
 // A box refuses to keep backups in its own data directory, so the school's box gets a folder beside them.
 const boxData = options.once ? data : join(data, "box");
@@ -42,7 +49,7 @@ const box = new DemoBox(boxData, process.execPath, printLine);
 const servers = new AsyncDisposableStack();
 const directory = new DemoDirectory();
 try {
-  const result = options.once ? await runOnce() : await runSchoolDemo();
+  const result = options.once ? await runOnce() : await runPlaceDemo();
   if (options.json) process.stdout.write(`${JSON.stringify(result)}\n`);
   if (options.once)
     printLine(
@@ -90,7 +97,7 @@ terminals:
   return result;
 }
 
-async function runSchoolDemo(): Promise<DemoPrintResult> {
+async function runPlaceDemo(): Promise<DemoPrintResult | undefined> {
   const onNetwork = options.lan && hasNetwork();
   if (options.lan && !onNetwork)
     printLine("This machine has no network now: the box is reached from here only.");
@@ -98,6 +105,12 @@ async function runSchoolDemo(): Promise<DemoPrintResult> {
   const password = onNetwork ? Buffer.from(systemRandom.bytes(9)).toString("base64url") : "quoin-demo";
   await mkdir(join(data, "paper"));
   await mkdir(boxData, { mode: 0o700 });
+  if (!options.library) return runSchoolDemo(password, onNetwork);
+  await runLibraryDemo({ box, paper: join(data, "paper"), password, onNetwork, servers }, printLine);
+  return undefined;
+}
+
+async function runSchoolDemo(password: string, onNetwork: boolean): Promise<DemoPrintResult> {
   const school = await simulateHistory(password);
   const sinks = servers.adopt(await startSinks(join(data, "mail")), (started) => started.close());
   const ftpPort = await findFreePort();
@@ -151,7 +164,7 @@ listen: { ldaps: "127.0.0.1:0" }
   printLine(`Printed pages (paper/), delivered scans (cloud/) and an invoice to check are in ${data}.`);
   const panel = servers.use(await startCopierPanel(box));
   printLine(`The library's copier asks the box who signs in on its own panel: ${panel.address}`);
-  printShellHints(box, printLine);
+  printShellHints(box, "amelie", printLine);
   return result;
 }
 

@@ -125,8 +125,16 @@ export class DemoBox {
     return (await this.#send(route, body, session ?? (await this.#operatorHeaders()))).json() as Answer;
   }
 
-  async signIn(login: string, password: string): Promise<DemoSession> {
-    const response = await this.#send("POST /session", { login, password }, {});
+  signIn(login: string, password: string): Promise<DemoSession> {
+    return this.#openSession("POST /session", { login, password });
+  }
+
+  beginVisit(): Promise<DemoSession> {
+    return this.#openSession("POST /visits", {});
+  }
+
+  async #openSession(route: string, body: object): Promise<DemoSession> {
+    const response = await this.#send(route, body, {});
     return { cookie: cookieOf(response), "quoin-csrf": ((await response.json()) as { csrf: string }).csrf };
   }
 

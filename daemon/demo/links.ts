@@ -38,28 +38,32 @@ export function printDemoLinks(
   printLine: PrintLine,
 ): void {
   const { http } = box.ready;
-  const portal = String(new URL("/", http));
   printLine(`\nThe box goes on serving until Ctrl-C. In a browser:
   console  ${new URL("/admin", pages)}  (bernard, ${password})
   portal   ${new URL("/", pages)}  (amelie, ${password})
   guest    ${new URL("/guest", http)}  (without an account; the payment page is simulated)
   kiosk    ${screen}  (beside it, a simulation: cards, keys, and hands on the printers)
 The bar at the top of the console and the portal shows them as a pupil, a teacher, the cashier and others.`);
-  if (onNetwork) {
+  printPhoneHint(onNetwork ? new URL("/", http) : undefined, printLine);
+}
+
+/** Prints the QR code of a page that phones reach, or else how to let them in. */
+export function printPhoneHint(page: URL | undefined, printLine: PrintLine): void {
+  if (page) {
     printLine(
-      `\nWhoever is on your network reaches this box as long as it runs. Amélie's portal on a phone:\n\n${renderUnicodeCompact(portal, { border: 2 })}`,
+      `\nWhoever is on your network reaches this box as long as it runs. On a phone:\n\n${renderUnicodeCompact(page.href, { border: 2 })}`,
     );
   } else
     printLine(
-      `\nOnly this machine reaches it. For a phone, a code to scan, and your network let in: npm run demo -- --lan`,
+      `\nOnly this machine reaches it. For a phone, a code to scan, and your network let in, add --lan: npm run demo -- --lan`,
     );
 }
 
 /** Prints the demo's last lines of output, which tell the viewer that it is ready. */
-export function printShellHints(box: DemoBox, printLine: PrintLine): void {
+export function printShellHints(box: DemoBox, login: string, printLine: PrintLine): void {
   printLine(`\nIn another shell:
   npx quoin terminal hall --data ${box.data}
-  npx quoin ledger statement amelie --data ${box.data}
+  npx quoin ledger statement ${login} --data ${box.data}
   npx quoin ledger verify --data ${box.data}
 Its queue is ${box.ready.ipp}, its log ${box.log}.`);
 }

@@ -63,25 +63,7 @@ export function setUpSchool({ past, school, midnight, random, uriOf }: HistoryPa
     const profile = { name: name as PriceName, mono: money(mono), color: money(color), sizes };
     past.must(at, { name: "set-price", by: installer, profile });
   }
-  for (const printer of school.printers) {
-    const name = printer.name as PrinterName;
-    const set = {
-      printer: name,
-      title: printer.title,
-      uri: uriOf(printer),
-      price: printer.price as PriceName,
-      groups: groupsByPrinter[name] ?? [],
-    };
-    past.must(at, { name: "set-printer", by: installer, ...set });
-    const evidence = { perCopy: false, countsBlankBacks: false, calibratedAt: at };
-    past.must(at, {
-      name: "report-printer",
-      by: box,
-      printer: name,
-      capabilities: simulatedCapabilitiesOf(printer, at),
-      evidence,
-    });
-  }
+  for (const printer of school.printers) addPrinter(past, at, printer, uriOf(printer));
   past.must(at, { name: "set-print-room", by: installer, room: printRoom });
   past.must(at, { name: "set-till", by: installer, till: { ...till, box: past.box } });
   const names = school.printers.map(({ name }) => name as PrinterName);
@@ -148,4 +130,25 @@ export async function enrolMembers({
     if (user === undefined) throw new Error(`nobody is called ${login}`);
     return user;
   };
+}
+
+/** Adds a simulated printer that is calibrated already. */
+export function addPrinter(past: PastBox, at: number, printer: SchoolPrinter, uri: string): void {
+  const name = printer.name as PrinterName;
+  const set = {
+    printer: name,
+    title: printer.title,
+    uri,
+    price: printer.price as PriceName,
+    groups: groupsByPrinter[name] ?? [],
+  };
+  past.must(at, { name: "set-printer", by: installer, ...set });
+  const evidence = { perCopy: false, countsBlankBacks: false, calibratedAt: at };
+  past.must(at, {
+    name: "report-printer",
+    by: { kind: "box", name: past.box },
+    printer: name,
+    capabilities: simulatedCapabilitiesOf(printer, at),
+    evidence,
+  });
 }

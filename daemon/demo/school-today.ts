@@ -90,7 +90,8 @@ async function requestRefunds({ box, signIn }: Today): Promise<void> {
   }
 }
 
-async function takeWebPayments({ box, providerAddress: address, signIn }: Today): Promise<void> {
+/** Offers online payment through the simulated provider at `address`. */
+export async function offerWebPayments(box: DemoBox, address: string): Promise<void> {
   await box.call("PUT /payment-contracts/carte", {
     provider: "stripe",
     title: "Carte bancaire",
@@ -98,6 +99,10 @@ async function takeWebPayments({ box, providerAddress: address, signIn }: Today)
     fields: { key: stripeKey, endpoint: stripeWebhookSecret, address },
     amounts: [50_000, 100_000, 200_000],
   });
+}
+
+async function takeWebPayments({ box, providerAddress, signIn }: Today): Promise<void> {
+  await offerWebPayments(box, providerAddress);
   for (const [login, amount, end] of [
     ["lea", 100_000, "paid"],
     ["hugo", 200_000, "canceled"],
@@ -123,7 +128,7 @@ async function sellVouchers({ box }: Today): Promise<void> {
 }
 
 /** Uploads a document on a person's page, and returns its job's id once the job has a price. */
-async function upload(
+export async function upload(
   box: DemoBox,
   person: DemoSession,
   title: string,

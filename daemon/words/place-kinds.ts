@@ -9,6 +9,7 @@ import {
 import { formatCalendarDay } from "./calendar.ts";
 import { type Language, say } from "./say.ts";
 
+export { firstStepsOf } from "../domain/boxes/first-steps.ts";
 export {
   isWalkIn,
   type PlaceKind,

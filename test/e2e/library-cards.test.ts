@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { sipAccount, startLibrarySystem } from "../fakes/library-system.ts";
+import { sipAccount, startLibrarySystem } from "../../daemon/demo/library-system.ts";
 import { fetchUser, pressKeys, startHall, tapCard, waitForScreen } from "./hall.ts";
 
 test("a barcode that is typed or scanned signs in with its PIN, also while the library system is down", async (t) => {

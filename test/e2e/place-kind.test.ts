@@ -67,9 +67,10 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   await heading("Vos prix");
   await show(window, "prices");
   await press("Continuer");
-  await heading("Comment paie-t-on");
-  await show(window, "payment");
-  await press("Continuer");
+  await heading("Votre logiciel de bibliothèque");
+  await press("Passer cette étape");
+  await heading("Les photocopies à pièces");
+  await press("Passer cette étape");
   await heading("L'envoi des e-mails");
   await assertCalendarYear(client);
   const payers = await client.call("GET /api/v1/payers", {});
@@ -80,6 +81,9 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   assert.equal((await client.call("GET /api/v1/tills", {})).tills.length, 1);
   assert.equal((await client.call("GET /api/v1/visits", {})).keepHours, 24);
   assert.ok(!(await client.call("GET /api/v1/unused-services", {})).names.includes("guests"));
+  await page.goto(new URL("payment", page.url()).href);
+  await heading("Comment paie-t-on");
+  await show(window, "payment");
 
   await page.getByRole("link", { name: "Aller à la console" }).click();
   const menu = page.getByRole("banner");

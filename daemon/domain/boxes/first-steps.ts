@@ -1,5 +1,26 @@
 // The steps that make a new site ready to print, as the first run and the home page's checklist show them.
+import { isWalkIn, type PlaceKind } from "./place-kind.ts";
 
-/** The establishment's name, a printer, who pays, people or ways to pay, mail, and a first print. */
-export const firstSteps = ["place", "printer", "prices", "person", "payment", "mail", "ready"] as const;
+/** The establishment's name, a printer, who pays, people or ways to pay, a library's own two, mail, and a first print. */
+export const firstSteps = [
+  "place",
+  "printer",
+  "prices",
+  "person",
+  "payment",
+  "patrons",
+  "photocopy",
+  "mail",
+  "ready",
+] as const;
 export type FirstStep = (typeof firstSteps)[number];
+
+/**
+ * Lists the steps of a kind of place. One that is open to all sets up ways to pay, where the others import
+ * people. A library also connects its library system and its copier.
+ */
+export function firstStepsOf(kind: PlaceKind): FirstStep[] {
+  const needless: FirstStep[] = [isWalkIn(kind) ? "person" : "payment"];
+  if (kind !== "library") needless.push("patrons", "photocopy");
+  return firstSteps.filter((step) => !needless.includes(step));
+}

@@ -1,13 +1,14 @@
 // Works out which first steps are done, and which groups the first run creates.
 import type { Core } from "../../core.ts";
-import { type FirstStep, firstSteps } from "../../domain/boxes/first-steps.ts";
+import { controlOf } from "../../domain/printers/copier.ts";
+import { type FirstStep, firstStepsOf } from "../../domain/boxes/first-steps.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { type Language, languages, sayAt } from "../../words/index.ts";
 import type { FirstStepView, SchoolView } from "./routes/first-run.ts";
 import { kindOf, vocabularyOf } from "../../domain/boxes/establishment.ts";
-import { isWalkIn, placeKinds } from "../../domain/boxes/place-kind.ts";
+import { placeKinds } from "../../domain/boxes/place-kind.ts";
 
-export async function listFirstSteps({ accounting, books, mailer }: Core): Promise<FirstStepView[]> {
+export async function listFirstSteps({ accounting, books, mailer, config }: Core): Promise<FirstStepView[]> {
   const { jobs } = await books.endedJobs({ limit: recentJobs });
   const isDone: Readonly<Record<FirstStep, boolean>> = {
     place: accounting.query({ name: "establishment" })?.name !== undefined,
@@ -18,17 +19,24 @@ export async function listFirstSteps({ accounting, books, mailer }: Core): Promi
     payment:
       accounting.query({ name: "tills" }).length + accounting.query({ name: "payment-contracts" }).length >
         0 || accounting.query({ name: "has-voucher-batches" }),
+    patrons: config.library.url !== undefined,
+    photocopy: accounting
+      .query({ name: "copiers" })
+      .some(
+        (copier) =>
+          copier.interface === "coin-box" &&
+          controlOf(copier) === "locked" &&
+          copier.terminal !== undefined &&
+          accounting.query({ name: "screens", terminal: copier.terminal }).length > 0,
+      ),
     mail: mailer.isSetUp,
     ready: jobs.length === recentJobs || jobs.some(({ impressions }) => (impressions ?? 0) > 0),
   };
   const declined = accounting.query({ name: "declined-steps" });
-  const needless = isWalkIn(kindOf(accounting.query({ name: "establishment" }))) ? "person" : "payment";
-  return firstSteps
-    .filter((step) => step !== needless)
-    .map((step) => ({
-      step,
-      state: isDone[step] ? "done" : declined.includes(step) ? "declined" : "waiting",
-    }));
+  return firstStepsOf(kindOf(accounting.query({ name: "establishment" }))).map((step) => ({
+    step,
+    state: isDone[step] ? "done" : declined.includes(step) ? "declined" : "waiting",
+  }));
 }
 
 /** A site with this many finished jobs counts as in use, even if none of the latest ones printed. */

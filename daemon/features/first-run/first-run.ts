@@ -17,6 +17,8 @@ export const firstRunSteps = [
   "prices",
   "person",
   "payment",
+  "patrons",
+  "photocopy",
   "mail",
   "ready",
 ] as const;

@@ -20,7 +20,7 @@ export async function findReaderTerminal(context: FirstRunContext): Promise<Term
 
 /**
  * Assigns the printer to the terminal that has a working card reader. If there is no such terminal, creates
- * one for a card reader that is plugged in.
+ * one for a card reader that is plugged in. A library gets one in any case, for its screen and its coins.
  */
 export async function setUpFirstTerminal(
   context: FirstRunContext,
@@ -30,11 +30,14 @@ export async function setUpFirstTerminal(
   const reader = await findReaderTerminal(context);
   if (reader === undefined) {
     const found = (await context.terminals.unused()).find(({ kind, known }) => kind === "reader" && known);
-    if (!found) return { restarts: false };
+    const isLibrary = context.accounting.query({ name: "establishment" })?.kind === "library";
+    const needsOne = isLibrary && context.accounting.query({ name: "terminals" }).length === 0;
+    if (!found && !needsOne) return { restarts: false };
     // This is the first terminal, so name it after its printer.
     const place = { name: printer as string as TerminalName, printers: [printer] };
     const made = await context.accounting.execute({ name: "set-terminal", by, terminal: place });
     if (isRefusal(made)) return made;
+    if (!found) return { terminal: place.name, restarts: false };
     const { driver, vendorId, productId, serialNumber, port } = found;
     const device = { driver, vendorId, productId, ...defined({ serialNumber, port }) };
     const outcome = await addTerminalDevice(context, { terminal: place.name, by: by.name, language }, device);

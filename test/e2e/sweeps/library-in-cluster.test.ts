@@ -1,7 +1,7 @@
 // Tests library cards at an observer of a real cluster, which has no password for the library system.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { sipAccount, startLibrarySystem } from "../../fakes/library-system.ts";
+import { sipAccount, startLibrarySystem } from "../../../daemon/demo/library-system.ts";
 import { proxyLinks } from "../../rig/proxies.ts";
 import { Site, until } from "../../rig/site.ts";
 import { needs } from "../../setup/tools.ts";

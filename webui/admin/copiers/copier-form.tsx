@@ -30,6 +30,8 @@ export interface CopierProfile {
 
 interface Props {
   readonly copier?: CopierView;
+  /** The values with which the form of a new copier begins. */
+  readonly preset?: Partial<CopierView>;
   readonly profiles: readonly CopierProfile[];
   readonly done: (name: string) => void;
 }
@@ -67,9 +69,12 @@ const toRequestBody = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...d
 
 const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/proposal", { body: { address } });
 
-export function CopierForm({ copier, profiles, done }: Props) {
+export function CopierForm({ copier, preset, profiles, done }: Props) {
   const { say } = useWords();
-  const form = useFields<CopierValues>({ name: copier?.name ?? "", ...toDraft(copier) });
+  const form = useFields<CopierValues>({
+    name: (copier ?? preset)?.name ?? "",
+    ...toDraft(copier ?? preset),
+  });
   const { name, ...draft } = form.values;
   const save = useAction(
     async (version: number) => {
@@ -111,6 +116,25 @@ export function CopierForm({ copier, profiles, done }: Props) {
       </FormFoot>
     </VersionedForm>
   );
+}
+
+interface CoinCopierProps extends Pick<Props, "profiles"> {
+  readonly printer: { readonly name: string; readonly uri: string };
+  readonly terminal: string;
+}
+
+/** The form for a new copier with a coin-box interface, filled in for a printer that is the same machine. */
+export function CoinCopierForm({ profiles, printer: { name, uri }, terminal }: CoinCopierProps) {
+  const profile = profiles.find((each) => each.interface === "coin-box")?.name ?? "";
+  const preset = {
+    name,
+    printer: name,
+    address: hostOf(uri),
+    terminal,
+    interface: "coin-box",
+    profile,
+  } as const;
+  return <CopierForm preset={preset} profiles={profiles} done={() => undefined} />;
 }
 
 interface PartProps {

@@ -16,6 +16,7 @@ import { NetworkPanel } from "../network/network-panel.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { EstablishmentForm } from "../settings/establishment-form.tsx";
 import classes from "./step.module.css";
+import { addFirstTill } from "./payment.tsx";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 import { IconWorld } from "@tabler/icons-react";
@@ -105,6 +106,7 @@ function LoadedStep({ place, saved, hasVisitors, run, choice, choose, next }: Lo
     else if (!isSkipped && kind !== saved.kind)
       await callApi("PUT /api/v1/establishment", { body: { kind, presets: false } });
     await saveLocale(place, locale.values);
+    if (!isSkipped && takesPresets && kind === "library") await addFirstTill(say("first-run.payment.till"));
   }, next);
   return (
     <WizardStep

@@ -17,14 +17,17 @@ const otherWays = [
   ["vouchers", "/admin/vouchers"],
 ] as const;
 
+export async function addFirstTill(title: string): Promise<void> {
+  if ((await callApi("GET /api/v1/tills")).tills.length > 0) return;
+  await callApi("PUT /api/v1/tills/{till}", { params: { till: title.toLowerCase() }, body: { title } });
+}
+
 export function PaymentStep({ next, back }: StepProps) {
   const { say } = useWords();
   const { data: hasTill, error } = useApi("GET /api/v1/tills", { select: ({ tills }) => tills.length > 0 });
   const [wantsTill, setWantsTill] = useState(true);
   const save = useAction(async () => {
-    if (hasTill || !wantsTill) return;
-    const title = say("first-run.payment.till");
-    await callApi("PUT /api/v1/tills/{till}", { params: { till: title.toLowerCase() }, body: { title } });
+    if (wantsTill) await addFirstTill(say("first-run.payment.till"));
   }, next);
   return (
     <WizardStep

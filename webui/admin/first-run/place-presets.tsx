@@ -92,6 +92,7 @@ export function PlacePresets({ choice: { kind, payers }, choose, habits, childre
         </PresetLine>
         <PresetLine Icon={IconIdBadge2} title={say("place.preset.visitors")}>
           <Sentence text="place.visitors" words={{ may }} />
+          {kind === "library" && say("first-run.payment.preset")}
         </PresetLine>
         {children}
       </ul>

@@ -16,6 +16,8 @@ import { EstablishmentStep } from "./establishment.tsx";
 import { Shell } from "../parts/shell.tsx";
 import { helpByStep } from "./help.ts";
 import { MailStep } from "./mail.tsx";
+import { PatronsStep } from "./patrons.tsx";
+import { PhotocopyStep } from "./photocopy.tsx";
 import { PeopleStep } from "./people.tsx";
 import { PrinterStep } from "./printer.tsx";
 import { ReadyStep } from "./ready.tsx";
@@ -23,7 +25,7 @@ import classes from "./step.module.css";
 import { type StepName, stepNames, stepUrl, wizardUrl } from "../parts/first-steps.ts";
 import type { StepProps, PlaceChoice } from "./step-props.ts";
 import { WhoPaysStep } from "./who-pays.tsx";
-import { isWalkIn, type PlaceKind, placePresets } from "../../../daemon/words/place-kinds.ts";
+import { firstStepsOf, type PlaceKind, placePresets } from "../../../daemon/words/place-kinds.ts";
 import { establishmentQuery } from "../../shared/establishment-query.ts";
 import { PaymentStep } from "./payment.tsx";
 
@@ -33,6 +35,8 @@ const pages: Readonly<Record<StepName, ComponentType<StepProps>>> = {
   prices: WhoPaysStep,
   person: PeopleStep,
   payment: PaymentStep,
+  patrons: PatronsStep,
+  photocopy: PhotocopyStep,
   mail: MailStep,
   ready: ReadyStep,
 };
@@ -60,9 +64,9 @@ export function SetupWizard() {
   return <CurrentStep kind={place.kind} run={run} current={current} done={done} />;
 }
 
-/** A place that is open to all sets up ways to pay, where the others import people. */
+/** A library gets its till with the presets of the first step. */
 const listSteps = (kind: PlaceKind): StepName[] =>
-  stepNames.filter((name) => name !== (isWalkIn(kind) ? "person" : "payment"));
+  firstStepsOf(kind).filter((name) => name !== "payment" || kind !== "library");
 
 interface ProgressProps {
   readonly kind: PlaceKind;

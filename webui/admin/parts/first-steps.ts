@@ -9,6 +9,8 @@ export const stepNames = [
   "prices",
   "person",
   "payment",
+  "patrons",
+  "photocopy",
   "mail",
   "ready",
 ] as const satisfies readonly StepName[];

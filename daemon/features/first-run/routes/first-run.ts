@@ -13,6 +13,8 @@ const step = z.enum([
   "prices",
   "person",
   "payment",
+  "patrons",
+  "photocopy",
   "mail",
   "ready",
 ]);

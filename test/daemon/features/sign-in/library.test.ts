@@ -34,7 +34,7 @@ import {
   type FakePatron,
   sipAccount,
   startLibrarySystem,
-} from "../../../fakes/library-system.ts";
+} from "../../../../daemon/demo/library-system.ts";
 import { amelie, buildDocumentFacts, createSchool, hall, jobOf, operator } from "../../state/school.ts";
 import { box, type World } from "../../state/world.ts";
 
