@@ -170,7 +170,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.prices.only": "Vos prix",
   "first-run.step.patrons": "Cartes",
   "first-run.todo.patrons": "Les cartes de bibliothèque ne sont pas encore reconnues.",
-  "first-run.do.patrons": "Relier le SIGB",
+  "first-run.do.patrons": "Relier votre logiciel",
   "first-run.patrons": "Votre logiciel de bibliothèque",
   "first-run.patrons.hint":
     "Chacun se connectera avec sa carte et son code. Demandez un accès SIP2 à votre fournisseur.",

@@ -10,12 +10,12 @@ import type { Refusal } from "../../domain/refusal.ts";
 import { minuteMs } from "../../domain/time-units.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
 import { type Random, uuidv7 } from "../../runtime/random.ts";
-import { type Secrets, tokenHash } from "../../runtime/secrets.ts";
+import type { Secrets } from "../../runtime/secrets.ts";
 import { createSerialQueue } from "../../runtime/serial-queue.ts";
 import type { Visits } from "./visits.ts";
 
 interface MailedVisitsParts extends AttemptParts {
-  readonly secrets: Pick<Secrets, "mac" | "bucket">;
+  readonly secrets: Pick<Secrets, "mac" | "bucket" | "tokenHash">;
   readonly config: Pick<Config, "mailToPrint" | "language">;
   readonly mailer: Pick<Mailer, "isSetUp">;
   readonly random: Random;
@@ -60,7 +60,7 @@ export class MailedVisits {
         .find((user) => user && isUserActive(user, clock.now() + minRemainingMs));
       if (open) return open;
       const id = uuidv7(clock.now(), random) as UserId;
-      const hash = tokenHash(this.linkOf(id));
+      const hash = secrets.tokenHash(this.linkOf(id));
       return this.#visits.beginAdmitted({ id, hash, address, agent: "", language: config.language });
     });
   }
@@ -72,8 +72,8 @@ export class MailedVisits {
 
   /** Finds the open visit that a link leads to. The token of any other session leads to none. */
   findByLink(link: string): User | undefined {
-    const { accounting, clock } = this.#parts;
-    const session = accounting.query({ name: "session", id: tokenHash(link) });
+    const { accounting, secrets, clock } = this.#parts;
+    const session = accounting.query({ name: "session", id: secrets.tokenHash(link) });
     if (!session || link !== this.linkOf(session.user)) return undefined;
     const user = accounting.query({ name: "user", id: session.user });
     return user && isUserActive(user, clock.now()) ? user : undefined;

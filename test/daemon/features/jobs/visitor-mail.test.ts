@@ -35,10 +35,7 @@ async function openLibrary(t: TestContext) {
   const answers = await startSmtpServer();
   const clock = new ManualClock();
   const box = fakeBox(clock);
-  t.after(async () => {
-    await box.deps.mailer.close();
-    await answers[Symbol.asyncDispose]();
-  });
+  t.after(() => answers[Symbol.asyncDispose]());
   box.world.records.clear();
   for (const [key, record] of createSchool().records) box.world.records.set(key, record);
   box.world.now = clock.now();
