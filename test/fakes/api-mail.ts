@@ -26,9 +26,10 @@ interface MailParts {
   readonly recordSecurityEvent: BoxParts["recordSecurityEvent"];
 }
 
-export function createMailServices(
-  parts: MailParts,
-): Pick<BoxParts, "mailer" | "mailbox" | "registration" | "visits" | "mailedVisits"> & {
+export function createMailServices(parts: MailParts): Pick<
+  BoxParts,
+  "mailer" | "mailbox" | "registration" | "visits" | "mailedVisits"
+> & {
   readonly config: Config;
 } {
   const { config } = loadLayers([]) as LayeredConfig;

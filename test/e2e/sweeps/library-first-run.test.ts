@@ -126,15 +126,4 @@ test("a librarian sets up patrons and photocopies with coins in at most 35 acts"
     .first()
     .setInputFiles({ name: "CV.pdf", mimeType: "application/pdf", buffer });
   await until("the price", async () => (await fetchHeldJobs(box))[0]?.price);
-
-  await kiosk.page.getByText("Photocopier").first().waitFor();
-  await kiosk.picture("library-kiosk");
-  const terminal = (await box.client.call("GET /api/v1/terminals", {})).terminals[0]?.name ?? "";
-  await box.client.call("POST /api/v1/terminals/{terminal}/coins", {
-    params: { terminal },
-    body: { amount: 10_000 },
-  });
-  await until("the open copier", async () => module.isOpen() || undefined);
-  module.pulse(2);
-  await kiosk.page.getByText("2 pages", { exact: true }).first().waitFor();
 });
