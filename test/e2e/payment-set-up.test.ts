@@ -1,4 +1,4 @@
-// Tests setting up payment devices through the API and on the command line, from the ports that the box finds.
+// Tests setting up payment devices in the console and on the command line, from the ports that the box finds.
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,7 +9,8 @@ import { newMachine, plugInMachine } from "../fakes/cash-machine.ts";
 import { VendingMachine } from "../fakes/mdb-adapter.ts";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory, until } from "./box-process.ts";
-import { browserTestMs as timeout } from "./browser.ts";
+import { sizes, browserTestMs as timeout } from "./browser.ts";
+import { openConsole, openConsolePage } from "./console.ts";
 import { startHallInOwnProcess } from "./hall.ts";
 
 const params = { terminal: "hall" };
@@ -50,6 +51,40 @@ async function startWithAdapters(t: TestContext) {
     (await box.client.call("GET /api/v1/tills", {})).tills.find(({ name }) => name === "coins-hall");
   return { box, machine, usb, ready, till };
 }
+
+test("a coin acceptor is added, tried, changed and removed in the console", {
+  skip: needs("socat") || needs("window"),
+  timeout,
+}, async (t) => {
+  const { box, machine, till } = await startWithAdapters(t);
+  const { page, picture, assertAccessible } = await openConsole(t, box);
+  await openConsolePage(page, "Imprimantes", "Terminaux");
+  await page
+    .getByText(/FTDI FT232R/)
+    .first()
+    .waitFor();
+  await page.getByRole("link", { name: "hall" }).click();
+  const panel = page.getByRole("dialog");
+  const press = (name: string) => panel.getByRole("button", { name }).click();
+  await press("Ajouter un monnayeur");
+  await picture("payment-add");
+  await press("Ajouter l'appareil");
+  await panel.getByText(/Rend la monnaie en pièces de 0,50/).waitFor();
+  await press("Essayer avec une pièce");
+  await until("the slot", () => machine.insert(100) || undefined);
+  await panel.getByText(/Inséré\s: 1,00\s€\. Rendu\s: 1,00/).waitFor();
+  assert.equal((await till())?.held.cash, 0);
+  await picture("payment-trial");
+  await page.setViewportSize(sizes.phone);
+  await press("Modifier l'appareil");
+  await panel.getByRole("checkbox", { name: /^0,05/ }).uncheck();
+  await picture("payment-change");
+  await assertAccessible();
+  await press("Enregistrer l'appareil");
+  await panel.getByText(/Accepte\s: 0,10/).waitFor();
+  await press("Retirer l'appareil");
+  await panel.getByRole("button", { name: "Ajouter un monnayeur" }).waitFor();
+});
 
 test("payment devices are added only at found ports, and a trial coin that stays becomes a voucher", {
   skip: needs("socat"),

@@ -15,7 +15,7 @@ export const otherNames: Readonly<Record<string, string>> = {
     "toner, encre, cartouche, bourrage, panne, papier, imprimante en panne, n'imprime pas, paper, paper jam, not printing, broken, ink, cartridge, jam, printer",
   "/admin/queues": "file d'attente, pilote, airprint, queue, driver, intune, gpo",
   "/admin/terminals":
-    "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk",
+    "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk, monnayeur, rendeur, distributeur, coin acceptor, hopper, vending machine",
   "/admin/copiers": "photocopie, photocopieuse, photocopieur, photocopy, copier, panneau, panel",
   "/admin/scans": "scanner, scan, numériser, fax, ocr, webdav, pdf/a",
   "/admin/leases": "location, loueur, loyer, facture, forfait, coût copie, leasing, lessor, rent, invoice",

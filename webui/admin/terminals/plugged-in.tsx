@@ -9,36 +9,28 @@ import type { TerminalView } from "../../../daemon/features/terminals/routes/ter
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
+import { formatDevice, toNewDevice } from "./device-names.ts";
 import { pluggedInDevicesQuery } from "./queries.ts";
 import { TerminalForm } from "./terminal-form.tsx";
 
-/** Returns the fields of a device that are stored in its terminal's settings. */
-const toDeviceSettings = ({ driver, vendorId, productId, serialNumber, port }: PluggedInView) => ({
-  driver,
-  vendorId,
-  productId,
-  ...omitUndefined({ serialNumber, port }),
-});
-
-/**
- * Formats a device as "ACS ACR122U (072f:2200)", adding the port if two are alike. A reader that is not on
- * USB has only a name.
- */
-function formatDevice({ name, vendorId, productId, port }: PluggedInView): string {
-  if (name !== undefined && name === port) return name;
-  const ids = port === undefined ? `${vendorId}:${productId}` : `${vendorId}:${productId}, ${port}`;
-  return name === undefined ? ids : `${name} (${ids})`;
+interface Props {
+  readonly terminals: readonly TerminalView[];
+  /** Opens a terminal's panel, where a payment device that was just added is tried. */
+  readonly show: (terminal: string) => void;
 }
 
-export function UnassignedDevices({ terminals }: { readonly terminals: readonly TerminalView[] }) {
+export function UnassignedDevices({ terminals, show }: Props) {
   const { say } = useWords();
-  const { data: devices = [] } = useQuery(pluggedInDevicesQuery);
+  const devices = useQuery(pluggedInDevicesQuery).data?.devices ?? [];
   const [selected, setSelected] = useState<PluggedInView>();
+  const done = (device: PluggedInView, terminal: string): void => {
+    setSelected(undefined);
+    if (toNewDevice(device).kind) show(terminal);
+  };
   return (
     <>
       {devices.map((device) => (
@@ -47,21 +39,17 @@ export function UnassignedDevices({ terminals }: { readonly terminals: readonly 
           device={device}
           terminals={terminals}
           choose={setSelected}
+          done={done}
         />
       ))}
       <Aside title={say("admin.plugged-in.use")} close={() => setSelected(undefined)}>
         {selected && (
           <Stack>
             {terminals.map(({ name }) => (
-              <AssignDeviceButton
-                key={name}
-                device={selected}
-                terminal={name}
-                done={() => setSelected(undefined)}
-              />
+              <AssignDeviceButton key={name} device={selected} terminal={name} done={done} />
             ))}
             <Text>{say("admin.plugged-in.hint")}</Text>
-            <TerminalForm device={selected} done={() => setSelected(undefined)} />
+            <TerminalForm device={selected} done={(name) => done(selected, name)} />
           </Stack>
         )}
       </Aside>
@@ -73,9 +61,10 @@ interface DeviceOfferProps {
   readonly device: PluggedInView;
   readonly terminals: readonly TerminalView[];
   readonly choose: (device: PluggedInView) => void;
+  readonly done: AssignDeviceButtonProps["done"];
 }
 
-function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
+function DeviceOffer({ device: found, terminals, choose, done }: DeviceOfferProps) {
   const { say } = useWords();
   // If no driver recognises the device, the suggested driver is only a guess, so the administrator can pick
   // another.
@@ -101,7 +90,9 @@ function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
               w={170}
             />
           )}
-          {suggestedTerminal && <AssignDeviceButton device={device} terminal={suggestedTerminal.name} />}
+          {suggestedTerminal && (
+            <AssignDeviceButton device={device} terminal={suggestedTerminal.name} done={done} />
+          )}
           <Button variant={suggestedTerminal ? "default" : "filled"} onClick={() => choose(device)}>
             {say(suggestedTerminal ? "admin.plugged-in.elsewhere" : "admin.plugged-in.use")}
           </Button>
@@ -114,7 +105,7 @@ function DeviceOffer({ device: found, terminals, choose }: DeviceOfferProps) {
 interface AssignDeviceButtonProps {
   readonly device: PluggedInView;
   readonly terminal: string;
-  readonly done?: () => void;
+  readonly done: (device: PluggedInView, terminal: string) => void;
 }
 
 function AssignDeviceButton({ device, terminal, done }: AssignDeviceButtonProps) {
@@ -122,8 +113,8 @@ function AssignDeviceButton({ device, terminal, done }: AssignDeviceButtonProps)
   const params = { terminal };
   const attach = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
-    () => ({ params, body: toDeviceSettings(device) }),
-    () => done?.(),
+    () => ({ params, body: toNewDevice(device) }),
+    () => done(device, terminal),
   );
   return (
     <>

@@ -5,7 +5,6 @@ import { apiQuery } from "../../shared/queries.ts";
 const readerPollMs = 5_000;
 export const pluggedInDevicesQuery = apiQuery("GET /api/v1/discovery/devices", {
   refetchInterval: readerPollMs,
-  select: ({ devices }) => devices,
 });
 export const readerProfilesQuery = apiQuery("GET /api/v1/reader-profiles", {
   select: ({ profiles }) => profiles,

@@ -9,6 +9,9 @@ import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
 import { formatDeviceKind } from "../printers/printer-words.ts";
+import { AddPaymentDevice } from "./add-payment-device.tsx";
+import { shortDeviceNameOf } from "./device-names.ts";
+import { PaymentDevice } from "./payment-device.tsx";
 import { ReaderProfile } from "./reader-profile.tsx";
 
 const tones: Readonly<Record<TerminalView["devices"][number]["state"], Tone>> = {
@@ -26,7 +29,7 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
       </Title>
       {terminal.devices.length === 0 && <Text>{say("admin.terminal.devices.none")}</Text>}
       {terminal.devices.map(
-        ({ name, kind, state, sentence, changedAt, heardAt, droppedAt, droppedAs, profile }) => (
+        ({ name, kind, state, sentence, changedAt, heardAt, droppedAt, droppedAs, profile, payment }) => (
           <Stack key={name} gap={2}>
             <Group gap="xs">
               <Text fw={550}>{formatDeviceKind({ say }, kind)}</Text>
@@ -34,7 +37,7 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
             </Group>
             <Hint style={{ overflowWrap: "anywhere" }}>
               {[
-                name,
+                payment?.simulated ? say("payment-device.simulated") : payment ? payment.address : name,
                 changedAt === undefined
                   ? undefined
                   : say("admin.terminal.device.since", { at: date(changedAt) }),
@@ -43,11 +46,20 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
                 .join(" · ")}
             </Hint>
             {sentence !== undefined && <Text size="sm">{sentence}</Text>}
-            <Text size="sm">
-              {heardAt === undefined
-                ? say("admin.terminal.device.silent")
-                : say("admin.terminal.device.heard", { at: date(heardAt) })}
-            </Text>
+            {payment ? (
+              <PaymentDevice
+                terminal={terminal}
+                device={shortDeviceNameOf(name)}
+                payment={payment}
+                isReady={state === "ready"}
+              />
+            ) : (
+              <Text size="sm">
+                {heardAt === undefined
+                  ? say("admin.terminal.device.silent")
+                  : say("admin.terminal.device.heard", { at: date(heardAt) })}
+              </Text>
+            )}
             {droppedAt !== undefined && (
               <Text size="sm">{say(droppedTextKeyOf(droppedAs), { at: date(droppedAt) })}</Text>
             )}
@@ -58,6 +70,7 @@ export function TerminalDevices({ terminal }: { readonly terminal: TerminalView 
           </Stack>
         ),
       )}
+      <AddPaymentDevice key={terminal.name} terminal={terminal} />
       <NetworkReaderForm terminal={terminal.name} />
     </Stack>
   );
@@ -67,9 +80,6 @@ const droppedTextKeyOf = (reason: TerminalView["devices"][number]["droppedAs"]) 
   reason === "random-number" || reason === "no-number"
     ? (`admin.terminal.device.dropped.${reason}` as const)
     : "admin.terminal.device.dropped";
-
-/** Strips the terminal from a device's full name: hall/keyboard-wedge becomes keyboard-wedge. */
-const shortDeviceNameOf = (name: string): string => name.slice(name.indexOf("/") + 1);
 
 function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; readonly device: string }) {
   const { say } = useWords();

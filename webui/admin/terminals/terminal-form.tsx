@@ -7,12 +7,12 @@ import type { TerminalView } from "../../../daemon/features/terminals/routes/ter
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { maxItemsOf } from "../../shared/limits.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "../printers/printers-select.tsx";
+import { toNewDevice } from "./device-names.ts";
 
 interface Props {
   readonly terminal?: TerminalView;
@@ -35,8 +35,7 @@ export function TerminalForm({ terminal, device, printer, done }: Props) {
       const params = { terminal: name };
       await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version } });
       if (!device) return;
-      const { driver, vendorId, productId, serialNumber, port } = device;
-      const body = { driver, vendorId, productId, ...omitUndefined({ serialNumber, port }) };
+      const body = toNewDevice(device);
       await callApi("POST /api/v1/terminals/{terminal}/devices", { params, body });
     },
     () => done(name),

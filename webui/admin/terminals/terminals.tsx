@@ -30,7 +30,7 @@ export function TerminalsPage() {
       <PageHead title={say("admin.page.terminals")} hint={say("admin.terminals.hint")}>
         <AddButton onClick={aside.add}>{say("admin.terminals.add")}</AddButton>
       </PageHead>
-      <UnassignedDevices terminals={terminals?.filter(({ shared }) => !shared) ?? []} />
+      <UnassignedDevices terminals={terminals?.filter(({ shared }) => !shared) ?? []} show={aside.show} />
       <DataTable
         name={say("admin.page.terminals")}
         columns={buildColumns(words, aside.addressOf)}

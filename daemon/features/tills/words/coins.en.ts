@@ -41,12 +41,14 @@ export const coins = {
   "doctor.device-cctalk-refuses.remedy": "Check that the address is that of the right kind of device.",
   "doctor.device-cctalk-no-values":
     "{name}: the values of the coins or notes at address {problem} are unknown.",
-  "doctor.device-cctalk-no-values.remedy": "List them by position in the option coins or notes.",
+  "doctor.device-cctalk-no-values.remedy":
+    "Change the device at its terminal: list the values under Advanced.",
   "doctor.device-cctalk-foreign": "{name}: the device at address {problem} is set to another currency.",
-  "doctor.device-cctalk-foreign.remedy": "Have it reprogrammed, or correct the option country.",
+  "doctor.device-cctalk-foreign.remedy": "Have it reprogrammed, or change the device's country code.",
   "doctor.device-cctalk-value-conflict":
-    "{name}: a value in the options differs from the one programmed at address {problem}.",
-  "doctor.device-cctalk-value-conflict.remedy": "Correct the option coins, notes or coin.",
+    "{name}: a value that was entered differs from the one programmed at address {problem}.",
+  "doctor.device-cctalk-value-conflict.remedy":
+    "Change the device at its terminal: correct or clear that value.",
   "doctor.device-cctalk-self-check": "{name}: the self-test failed at address {problem}.",
   "doctor.device-cctalk-self-check.remedy":
     "Look for a stuck coin or note. The maker's manual explains the code.",
@@ -56,11 +58,11 @@ export const coins = {
   "doctor.device-hopper-encrypted.remedy":
     "Switch its encryption off, or use the unencrypted version of this model.",
   "doctor.device-hopper-refuses": "{name}: hopper {problem} refuses to pay out.",
-  "doctor.device-hopper-refuses.remedy": "Check its PIN and the option key, then switch it off and on.",
+  "doctor.device-hopper-refuses.remedy": "Check its PIN and its payout key, then switch it off and on.",
   "doctor.device-hopper-no-value": "{name}: the value of the coins in hopper {problem} is unknown.",
-  "doctor.device-hopper-no-value.remedy": "Give it in the hopper's option coin, for example 0.50.",
+  "doctor.device-hopper-no-value.remedy": "Change the device at its terminal: enter the hopper's coin.",
   "doctor.device-hopper-no-count": "{name}: hopper {problem} doesn't count the coins it pays out.",
-  "doctor.device-hopper-no-count.remedy": "Replace it, or remove it from the option hoppers.",
+  "doctor.device-hopper-no-count.remedy": "Replace it, or remove it from the device.",
   "doctor.device-hopper-jammed": "{name}: hopper {problem} is jammed.",
   "doctor.device-hopper-jammed.remedy": "Switch it off, clear its disc and coin exit, then switch it on.",
   "doctor.device-hopper-empty": "{name}: hopper {problem} is empty.",

@@ -47,12 +47,14 @@ export const coins: Translation<typeof english> = {
   "doctor.device-cctalk-refuses.remedy": "Vérifiez que cette adresse est celle du bon type d'appareil.",
   "doctor.device-cctalk-no-values":
     "{name} : la valeur des pièces ou des billets à l'adresse {problem} est inconnue.",
-  "doctor.device-cctalk-no-values.remedy": "Indiquez-les par position dans l'option coins ou notes.",
+  "doctor.device-cctalk-no-values.remedy":
+    "Modifiez l'appareil à son terminal, et listez les valeurs sous Avancé.",
   "doctor.device-cctalk-foreign": "{name} : l'appareil à l'adresse {problem} est réglé sur une autre devise.",
-  "doctor.device-cctalk-foreign.remedy": "Faites-le reprogrammer, ou corrigez l'option country.",
+  "doctor.device-cctalk-foreign.remedy": "Faites-le reprogrammer, ou modifiez le code pays de l'appareil.",
   "doctor.device-cctalk-value-conflict":
-    "{name} : une valeur des options diffère de celle programmée à l'adresse {problem}.",
-  "doctor.device-cctalk-value-conflict.remedy": "Corrigez l'option coins, notes ou coin.",
+    "{name} : une valeur saisie diffère de celle programmée à l'adresse {problem}.",
+  "doctor.device-cctalk-value-conflict.remedy":
+    "Modifiez l'appareil à son terminal, et corrigez ou effacez cette valeur.",
   "doctor.device-cctalk-self-check": "{name} : l'autotest a échoué à l'adresse {problem}.",
   "doctor.device-cctalk-self-check.remedy":
     "Cherchez une pièce ou un billet coincé. La notice du fabricant explique le code.",
@@ -64,11 +66,13 @@ export const coins: Translation<typeof english> = {
   "doctor.device-hopper-encrypted.remedy":
     "Désactivez son chiffrement, ou prenez la version non chiffrée de ce modèle.",
   "doctor.device-hopper-refuses": "{name} : le rendeur {problem} refuse de rendre la monnaie.",
-  "doctor.device-hopper-refuses.remedy": "Vérifiez son PIN et l'option key, puis éteignez-le et rallumez-le.",
+  "doctor.device-hopper-refuses.remedy":
+    "Vérifiez son PIN et sa clé de paiement, puis éteignez-le et rallumez-le.",
   "doctor.device-hopper-no-value": "{name} : la valeur des pièces du rendeur {problem} est inconnue.",
-  "doctor.device-hopper-no-value.remedy": "Indiquez-la dans l'option coin du rendeur, par exemple 0.50.",
+  "doctor.device-hopper-no-value.remedy":
+    "Modifiez l'appareil à son terminal, et saisissez la pièce du rendeur.",
   "doctor.device-hopper-no-count": "{name} : le rendeur {problem} ne compte pas les pièces rendues.",
-  "doctor.device-hopper-no-count.remedy": "Remplacez-le, ou retirez-le de l'option hoppers.",
+  "doctor.device-hopper-no-count.remedy": "Remplacez-le, ou retirez-le de l'appareil.",
   "doctor.device-hopper-jammed": "{name} : le rendeur {problem} est bloqué.",
   "doctor.device-hopper-jammed.remedy": "Éteignez-le, dégagez le disque et la sortie, puis rallumez-le.",
   "doctor.device-hopper-empty": "{name} : le rendeur {problem} est vide.",

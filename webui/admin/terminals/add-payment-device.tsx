@@ -1,0 +1,163 @@
+// Adds a payment device to a terminal: its kind, and one of the ports that the box finds.
+import { Button, Group, Radio, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type {
+  PaymentKind,
+  PaymentOptions,
+} from "../../../daemon/features/terminals/routes/payment-options.ts";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { Hint } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { formatDevice, listReaders, paymentKinds, toNewDevice } from "./device-names.ts";
+import { CoinLineFields, PaymentFields } from "./payment-fields.tsx";
+import { pluggedInDevicesQuery } from "./queries.ts";
+
+export function AddPaymentDevice({ terminal }: { readonly terminal: TerminalView }) {
+  const { say } = useWords();
+  const [kind, setKind] = useState<PaymentKind>();
+  const missing = paymentKinds.filter((each) => !terminal.devices.some((device) => device.kind === each));
+  const other = missing.find((each) => each !== "cash");
+  if (kind === undefined)
+    return (
+      <Group gap="sm">
+        {missing.includes("cash") && (
+          <Button variant="default" onClick={() => setKind("cash")}>
+            {say("payment-device.add.cash")}
+          </Button>
+        )}
+        {other && (
+          <Button variant="default" onClick={() => setKind(other)}>
+            {say("payment-device.add")}
+          </Button>
+        )}
+      </Group>
+    );
+  return (
+    <Stack gap="sm">
+      <Radio.Group
+        label={say("payment-device.kind")}
+        value={kind}
+        onChange={(chosen) => setKind(missing.find((each) => each === chosen))}
+      >
+        <Stack gap="xs" mt="xs">
+          {missing.map((each) => (
+            <Radio
+              key={each}
+              value={each}
+              label={say(`payment-device.kind.${each}`)}
+              description={say(`payment-device.models.${each}`)}
+            />
+          ))}
+        </Stack>
+      </Radio.Group>
+      <NewDeviceForm key={kind} terminal={terminal} kind={kind} close={() => setKind(undefined)} />
+    </Stack>
+  );
+}
+
+interface Connection {
+  readonly label: string;
+  readonly way: "cable" | "network" | "simulated";
+  readonly body: Partial<ReturnType<typeof toNewDevice>>;
+}
+
+const simulatedDrivers: Partial<Record<PaymentKind, string>> = {
+  cash: "simulated-coins",
+  dispenser: "simulated-dispenser",
+};
+
+/** Lists where a device of this kind may be, the likeliest first. Undefined until the box has answered. */
+function useConnections(kind: PaymentKind): readonly Connection[] | undefined {
+  const { say } = useWords();
+  const { data } = useQuery(pluggedInDevicesQuery);
+  if (!data) return undefined;
+  const connections = data.devices
+    .toSorted((a, b) => Number(b.kind === kind) - Number(a.kind === kind))
+    .flatMap((device): Connection[] => {
+      const fit = device.could?.find((each) => each.kind === kind);
+      const label = [formatDevice(device), device.serialNumber].filter(Boolean).join(" · ");
+      return fit ? [{ label, way: "cable", body: toNewDevice({ ...device, ...fit }) }] : [];
+    });
+  if (kind === "dispenser") connections.push({ label: "Moxa ioLogik E1214", way: "network", body: {} });
+  const driver = data.simulated && simulatedDrivers[kind];
+  if (driver)
+    connections.push({ label: say("payment-device.simulated"), way: "simulated", body: { driver } });
+  return connections;
+}
+
+interface FormProps {
+  readonly terminal: TerminalView;
+  readonly kind: PaymentKind;
+  readonly close: () => void;
+}
+
+function NewDeviceForm({ terminal, kind, close }: FormProps) {
+  const { say } = useWords();
+  const connections = useConnections(kind);
+  const form = useFields({ label: "", address: "", options: undefined as PaymentOptions | undefined });
+  const { label, address, options } = form.values;
+  const set = (changes: PaymentOptions): void => form.setValues({ options: { ...options, ...changes } });
+  const chosen = connections?.find((each) => each.label === label) ?? connections?.[0];
+  const isCoinLine = kind === "cash" && chosen?.way === "cable";
+  const body = {
+    ...chosen?.body,
+    kind,
+    ...omitUndefined({ options, address: chosen?.way === "network" ? address : undefined }),
+  };
+  const add = useApiAction(
+    "POST /api/v1/terminals/{terminal}/devices",
+    { params: { terminal: terminal.name }, body },
+    close,
+  );
+  return (
+    <Form action={add} isReady={chosen !== undefined} gap="sm">
+      {connections?.length === 0 && <Text size="sm">{say("payment-device.port.none")}</Text>}
+      {connections && chosen && (
+        <NativeSelectField
+          label={say("payment-device.port")}
+          data={connections.map((each) => each.label)}
+          value={chosen.label}
+          change={form.set("label")}
+        />
+      )}
+      {chosen?.way === "network" && (
+        <TextField
+          label={say("payment-device.address")}
+          placeholder="10.0.0.20"
+          {...form.bind("address")}
+          isVerbatim
+          required
+          withAsterisk={false}
+        />
+      )}
+      {kind === "dispenser" && (
+        <PaymentFields
+          device={{ kind, simulated: chosen?.way === "simulated", takes: [], options: {} }}
+          readers={listReaders(terminal)}
+          options={options ?? {}}
+          set={set}
+        />
+      )}
+      {isCoinLine && (add.isError || options) && (
+        <CheckboxField
+          label={say("payment-device.by-hand")}
+          value={options !== undefined}
+          change={(isByHand) => form.setValues({ options: isByHand ? {} : undefined })}
+        />
+      )}
+      {isCoinLine && options && <CoinLineFields options={options} set={set} />}
+      {isCoinLine && add.isPending && <Hint role="status">{say("payment-device.searching")}</Hint>}
+      <FormFoot label={say("payment-device.install")}>
+        <Button variant="default" onClick={close}>
+          {say("page.cancel")}
+        </Button>
+      </FormFoot>
+    </Form>
+  );
+}

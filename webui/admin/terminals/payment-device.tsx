@@ -1,0 +1,122 @@
+// Shows what a terminal's payment device takes and gives, with its trial and the form that changes it.
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { PaymentDeviceView } from "../../../daemon/features/terminals/routes/payment-options.ts";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import { useApiAction } from "../../shared/actions.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { terminalsQuery } from "../parts/queries.ts";
+import { listReaders } from "./device-names.ts";
+import { PaymentFields } from "./payment-fields.tsx";
+
+interface Props {
+  readonly terminal: TerminalView;
+  /** The device's name within its terminal. */
+  readonly device: string;
+  readonly payment: PaymentDeviceView;
+}
+
+/** Refresh interval while somebody waits for a device that they have just added or changed. */
+const startingPollMs = 1_500;
+
+export function PaymentDevice({ isReady, ...props }: Props & { readonly isReady: boolean }) {
+  const { say, money } = useWords();
+  const { kind, takes, gives, options, simulated } = props.payment;
+  const [isEditing, setEditing] = useState(false);
+  useQuery({ ...terminalsQuery, refetchInterval: startingPollMs, enabled: !isReady });
+  const params = { terminal: props.terminal.name };
+  const trial = useApiAction("POST /api/v1/terminals/{terminal}/coin-trial", { params });
+  const list = (amounts: readonly number[]) => ({ values: amounts.map((each) => money(each)).join(" · ") });
+  if (isEditing) return <ChangeForm {...props} close={() => setEditing(false)} />;
+  return (
+    <Stack gap="xs" my={4}>
+      {takes.length > 0 && (
+        <div>
+          <Text size="sm">{say("payment-device.takes", list(takes))}</Text>
+          <Text size="sm">
+            {gives.length > 0 ? say("payment-device.gives", list(gives)) : say("payment-device.gives.none")}
+          </Text>
+        </div>
+      )}
+      {kind === "dispenser" && (
+        <Text size="sm">{say("payment-device.sells", { price: money(options.price ?? 0) })}</Text>
+      )}
+      {(trial.isPending || trial.data) && (
+        <Alert role="status" color={trial.data?.inserted ? "teal" : "gray"}>
+          {trial.data?.sentence ?? say("payment-device.trial.insert")}
+        </Alert>
+      )}
+      {trial.isPending && simulated && <SimulatedCoins {...params} values={takes} />}
+      <ProblemNotice error={trial.error} />
+      <Group gap="xs">
+        {takes.length > 0 && (
+          <ActionButton action={trial} variant="default">
+            {say("payment-device.trial")}
+          </ActionButton>
+        )}
+        {kind !== "vending" && (
+          <Button variant="default" disabled={trial.isPending} onClick={() => setEditing(true)}>
+            {say("payment-device.edit")}
+          </Button>
+        )}
+      </Group>
+    </Stack>
+  );
+}
+
+function SimulatedCoins({
+  terminal,
+  values,
+}: {
+  readonly terminal: string;
+  readonly values: readonly number[];
+}) {
+  const { money } = useWords();
+  const insert = useApiAction("POST /api/v1/terminals/{terminal}/coins", (amount: number) => ({
+    params: { terminal },
+    body: { amount },
+  }));
+  return (
+    <Group gap="xs">
+      {values.map((value) => (
+        <Button key={value} variant="default" size="compact-sm" onClick={() => insert.mutate(value)}>
+          {money(value)}
+        </Button>
+      ))}
+      <ProblemNotice error={insert.error} />
+    </Group>
+  );
+}
+
+function ChangeForm({ terminal, device, payment, close }: Props & { readonly close: () => void }) {
+  const { say } = useWords();
+  const form = useFields({ address: payment.address ?? "", options: payment.options });
+  const { address, options } = form.values;
+  const hasAddress = payment.address !== undefined;
+  const save = useApiAction(
+    "PATCH /api/v1/terminals/{terminal}/devices/{device}",
+    { params: { terminal: terminal.name, device }, body: hasAddress ? { address, options } : { options } },
+    close,
+  );
+  return (
+    <Form action={save} gap="sm" my="xs">
+      {hasAddress && <TextField label={say("payment-device.address")} {...form.bind("address")} isVerbatim />}
+      <PaymentFields
+        device={payment}
+        readers={listReaders(terminal)}
+        options={options}
+        set={(changes) => form.setValues({ options: { ...options, ...changes } })}
+      />
+      <FormFoot label={say("payment-device.save")}>
+        <Button variant="default" onClick={close}>
+          {say("page.cancel")}
+        </Button>
+      </FormFoot>
+    </Form>
+  );
+}
