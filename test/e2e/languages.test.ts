@@ -4,17 +4,16 @@ import { test } from "node:test";
 import { say } from "../../daemon/words/index.ts";
 import { needs } from "../setup/tools.ts";
 import { openBrowser, openWindow, browserTestMs as timeout } from "./browser.ts";
-import { shareHall } from "./hall.ts";
+import { startHall } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 
 const skip = needs("chromium-headless-shell");
-const hall = shareHall();
 
 test("a phone gets its second language, and keeps the one that its visitor chooses", {
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall();
+  const { box } = await startHall(t);
   await box.client.call("PATCH /api/v1/settings", { body: { values: { "visits.open": "true" } } });
   const { page, picture } = await openWindow(t, await openBrowser(t), { size: "phone" });
   await page.addInitScript("Object.defineProperty(navigator, 'languages', { value: ['eu', 'es-ES', 'fr'] })");
@@ -38,7 +37,7 @@ test("the smallest terminal starts in the place's own language, and lists the ot
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await hall();
+  const { box } = await startHall(t);
   await box.quoin("establishment", "--languages", "it,en,fr,es,de,pt");
   const { press, shows, picture } = await openKioskScreen(t, box, { size: { width: 480, height: 320 } });
   await shows(say("it", "kiosk.card"), "languages-it");

@@ -6,6 +6,7 @@ import { say } from "../../words/index.ts";
 import type { Visits } from "../people/index.ts";
 import { PaymentDevices } from "./devices/payment-devices.ts";
 import { scheduleTillClosings } from "./period-closing.ts";
+import { chooseLanguage } from "../../words/offered-languages.ts";
 
 export type { PaymentDevices } from "./devices/payment-devices.ts";
 export type { WalkUpVisit, WalkUpVisits } from "./devices/walk-up-visits.ts";
@@ -28,14 +29,14 @@ export function start(
   const { config, log, shutdown } = core;
   const walkUpVisits = new WalkUpVisits({
     ...core,
-    beginVisit: (user) => visits.beginAtCopier(user, config.language),
+    beginVisit: (user) => visits.beginAtCopier(user, chooseLanguage(core)),
   });
   const paymentDevices = new PaymentDevices({
     ...core,
     nameOf: (number) => say(config.language, "coins.card", { number }),
     // A box that has no vote in the cluster (an observer) sells no cards, so it gets no way to create their
     // visitor accounts.
-    ...(core.role === "observer" ? {} : { beginVisit: () => visits.beginAtTerminal(config.language) }),
+    ...(core.role === "observer" ? {} : { beginVisit: () => visits.beginAtTerminal(chooseLanguage(core)) }),
     beforeCredit: (user) => walkUpVisits.begin(user),
     log: log.child("cash"),
     titleOf: (terminal, kind) => say(config.language, `coins.${kind}`, { terminal }),

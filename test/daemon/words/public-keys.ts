@@ -18,8 +18,8 @@ const daemonSources = [
   "daemon/features/vouchers/vouchers-pdf.ts",
 ];
 
-/** The texts around a message or a link that is mailed. */
-const mailFrames = /^mail\.(message|card-added|budget-low|approval|slip|visit)\./;
+/** Public texts whose keys those files do not spell out: those of a two-line display, and some of mails. */
+const alsoPublic = /^pad\.|^mail\.(message|card-added|budget-low|approval|slip|visit)\./;
 
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [
@@ -45,6 +45,6 @@ export function listPublicKeys(): string[] {
   ];
   const named = new Set(sources.flatMap(findCatalogueKeys));
   return Object.keys(en)
-    .filter((key) => named.has(key.replace(/@\w+$/, "")) || mailFrames.test(key))
+    .filter((key) => named.has(key.replace(/@\w+$/, "")) || alsoPublic.test(key))
     .filter((key) => !forOperators.some((pattern) => pattern.test(key)));
 }
