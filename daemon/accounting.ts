@@ -122,6 +122,7 @@ const deleteBatchSize = 256;
  */
 const maxReplicaLagMs = 2_000;
 const pollIntervalMs = 50;
+const configKeys: ReadonlySet<string> = new Set([keys.config, keys.meta, keys.establishment]);
 
 /** Key prefixes of records that expire. */
 type TrimmedPrefix =
@@ -450,12 +451,7 @@ export class BoxAccounting implements Accounting {
       else if (key.startsWith("/q/message/"))
         this.#notify({ kind: "message", revision, user: key.slice("/q/message/".length) as UserId });
       else if (key.startsWith("/q/box/")) this.#notify({ kind: "boxes", revision });
-      else if (
-        key === keys.config ||
-        key === keys.meta ||
-        key === keys.establishment ||
-        key.startsWith("/q/erased/")
-      )
+      else if (configKeys.has(key) || key.startsWith("/q/erased/"))
         this.#notify({ kind: "config", revision });
       else if (value !== undefined || key.startsWith("/q/user/")) this.#people.changed(key);
     }

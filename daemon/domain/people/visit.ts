@@ -25,6 +25,3 @@ const minDigits = 6;
  */
 export const visitDigits = (visits: number, hours = 1): number =>
   Math.max(minDigits, requiredCodeDigits(visits)) + Math.ceil(Math.log10(hours));
-
-/** Says whether a login was made up for a visit, and so means nothing to a reader. */
-export const isVisitLogin = (login: string): boolean => /^visit-\d{8}$/.test(login);

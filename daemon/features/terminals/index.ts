@@ -7,7 +7,7 @@ import type { Printing } from "../../printing/start.ts";
 import type { TerminalService } from "../../terminals/terminal-service-interface.ts";
 import { TerminalSessionLog } from "../../terminals/terminal-session-log.ts";
 import type { Copiers } from "../copiers/index.ts";
-import { boxOrigin } from "../network/public-origin.ts";
+import { boxOrigin } from "../network/index.ts";
 import type { CardBinding, CardReading } from "../people/index.ts";
 import type { SignIn } from "../sign-in/index.ts";
 import type { PaymentDevices } from "../tills/index.ts";

@@ -84,7 +84,7 @@ test("a visitor photocopies with coins and keeps the receipt, and the next one p
   await page.getByRole("button", { name: /0,90/ }).waitFor();
   await phone.picture("photocopy-phone-pay");
   await page.getByRole("button", { name: /0,90/ }).click();
-  await page.getByRole("button", { name: "Pay", exact: true }).click();
+  await page.getByRole("button", { name: "Payer", exact: true }).click();
   await page.getByRole("button", { name: /Ouvrir le copieur/ }).click();
   await waitForScreen(box, /Credit left €0\.90 Start/);
   await phone.picture("photocopy-phone-open");

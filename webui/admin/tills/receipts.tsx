@@ -1,6 +1,5 @@
 // Lists a till's latest receipts. Each can be printed or mailed. Until the till's cash is counted, a receipt
 // can also be reversed.
-import { isVisitLogin } from "../../../daemon/domain/people/visit.ts";
 import { ActionIcon, Alert, Button, Group, Stack, Text, Title, Tooltip } from "@mantine/core";
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useState } from "react";
@@ -263,3 +262,6 @@ function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) 
     </Stack>
   );
 }
+
+/** Says whether a login was made up for a visit, and so means nothing to a reader. */
+const isVisitLogin = (login: string): boolean => /^visit-\d{8}$/.test(login);

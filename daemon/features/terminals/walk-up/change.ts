@@ -6,8 +6,8 @@ import type { TerminalName, UserId } from "../../../domain/ids.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
 import type { VisitEnding } from "../../../domain/printers/copy-offer.ts";
 import type { LeavingVisitor } from "../../../terminals/walk-up-interface.ts";
-import type { Copiers } from "../../copiers/copiers.ts";
-import type { PaymentDevices } from "../../tills/devices/payment-devices.ts";
+import type { Copiers } from "../../copiers/index.ts";
+import type { PaymentDevices } from "../../tills/index.ts";
 import { createReceiptKey } from "./links.ts";
 import { buildVisitReceipt, listVisitRows } from "./receipt.ts";
 

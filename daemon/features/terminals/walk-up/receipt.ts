@@ -8,7 +8,7 @@ import { listVat, mergeVat, type Vat } from "../../../domain/money/vat.ts";
 import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
 import type { VisitReceipt } from "../../../domain/printers/copy-offer.ts";
 import { sumBy, totalAmount } from "../../../domain/sum.ts";
-import { deriveLeftoverVoucherCode } from "../../vouchers/code-derivation.ts";
+import { deriveLeftoverVoucherCode } from "../../vouchers/index.ts";
 import type { ReceiptRows } from "./links.ts";
 
 type ReceiptParts = Pick<Core, "books" | "secrets" | "accounting">;

@@ -8,11 +8,9 @@ import type { CoinValues, CopyOffer, VisitEnding } from "../../../domain/printer
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { createSerialQueue } from "../../../runtime/serial-queue.ts";
 import type { LeavingVisitor, WalkUpService, WalkUpTerminal } from "../../../terminals/walk-up-interface.ts";
-import type { Copiers } from "../../copiers/copiers.ts";
-import { closeUser } from "../../people/account-closing.ts";
-import type { Visits } from "../../people/visits.ts";
-import type { PaymentDevices } from "../../tills/devices/payment-devices.ts";
-import type { WalkUpVisit, WalkUpVisits } from "../../tills/devices/walk-up-visits.ts";
+import type { Copiers } from "../../copiers/index.ts";
+import { closeUser, type Visits } from "../../people/index.ts";
+import type { PaymentDevices, WalkUpVisit, WalkUpVisits } from "../../tills/index.ts";
 import { type ChangeParts, creditOfVisitor, giveChange } from "./change.ts";
 import { createCopierTicket } from "./links.ts";
 
