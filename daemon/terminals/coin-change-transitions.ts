@@ -16,6 +16,14 @@ export function signOutWithChange(turn: Transition, state: SignedInState): State
   return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
 }
 
+/** Signs out a user who has timed out. A visitor who paid here and made copies gets change first. */
+export function signOutInactive(turn: Transition, state: SignedInState): State {
+  const { person, coins, copied } = state.visit;
+  if (!person.guest || !coins || !copied?.pages || state.name === "card-sale") return turn.leave(state);
+  turn.leavePrinting(state);
+  return toReceiptState(turn, state.visit);
+}
+
 /** Closes the slot and the copier, and asks for the visitor's change and receipt. */
 export function toReceiptState(turn: Transition, { coins, copied: _, ...visit }: UserSession): State {
   const id = turn.request({ name: "settle-visit", user: visit.person.id, paid: coins?.amount ?? zero });

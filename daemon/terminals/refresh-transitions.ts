@@ -13,6 +13,7 @@ import {
   withPrices,
 } from "./job-selection.ts";
 import { toListState } from "./list-keys.ts";
+import { isOrdering, rowsToPrint } from "./print-order.ts";
 import type { InputNamed, SignedInState, State } from "./states-and-timeouts.ts";
 import type { Transition } from "./transition.ts";
 import { encodeSizeChanges } from "../domain/jobs/size-change.ts";
@@ -66,8 +67,8 @@ function withoutRemovedJobs(state: SignedInState): SignedInState {
  * key pressed at that moment does not accept it.
  */
 function applyPrices(turn: Transition, state: SignedInState, visit: UserSession): State {
-  const rows = (of: UserSession): Row[] =>
-    state.name === "job" ? of.rows.filter((row) => row.job.id === state.job) : chosenRows(of);
+  const rows = (of: UserSession): readonly Row[] =>
+    isOrdering(state) ? rowsToPrint({ ...state, visit: of }) : chosenRows(of);
   const before = rows(state.visit);
   const after = rows(visit);
   const hasChanged =

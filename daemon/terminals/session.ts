@@ -28,7 +28,7 @@ import { defined } from "../domain/defined.ts";
 import type { PrinterName, TerminalName } from "../domain/ids.ts";
 import { payingMoves } from "./bank-card-transitions.ts";
 import { cancelSale, isSale, isSaleInProgress, saleMoves } from "./card-sale-transitions.ts";
-import { changeMoves } from "./coin-change-transitions.ts";
+import { changeMoves, signOutInactive } from "./coin-change-transitions.ts";
 import { applyCoinInput, isCoinInput } from "./coin-transitions.ts";
 import { copyMoves } from "./copier-transitions.ts";
 import { optionMoves } from "./finishing-transitions.ts";
@@ -206,13 +206,13 @@ function applyTimeout(turn: Transition, before: State, next: State): State {
     if (!isSignedIn(next)) return next;
     if (turn.now < before.until) return { ...before, under: next };
     if (next.name === "copying") return stopCopying(turn, next);
-    return isSale(next) ? cancelSale(turn, next) : turn.leave(next);
+    return isSale(next) ? cancelSale(turn, next) : signOutInactive(turn, next);
   }
   if (!isSignedIn(next)) return next;
   const at = inactivityDeadline(next);
   if (at === undefined || turn.now < at) return next;
   return (next.name === "result" && next.automatic) || (isSale(next) && next.sold)
-    ? turn.leave(next)
+    ? signOutInactive(turn, next)
     : { name: "countdown", under: next, until: at + countdownMsFor(next.visit) };
 }
 

@@ -4,6 +4,7 @@
 import type { Touch } from "./touch.ts";
 import { defined } from "../domain/defined.ts";
 import type { QueueName, UserId } from "../domain/ids.ts";
+import { type Money, money, zero } from "../domain/money/money.ts";
 import type { CutOff } from "../domain/boxes/offline-status.ts";
 import type { CopierSessionTotals } from "../domain/printers/copier.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
@@ -23,6 +24,7 @@ import {
 import type { CoinSlot, OpenCopier } from "./terminal-service-interface.ts";
 import type { WalkUpService } from "./walk-up-interface.ts";
 import { interpretKey, withWaysToPay } from "./walk-up-screen.ts";
+import { isSigningIn } from "./walk-up-transitions.ts";
 
 export interface TerminalHandle {
   /**
@@ -124,6 +126,8 @@ class TerminalShell implements TerminalHandle {
   #slot: CoinSlot | undefined;
   #copier: OpenCopier | undefined;
   #payment: { done(): Promise<void> } | undefined;
+  /** What goes back to bank cards, of the payments that the session counts towards its change. */
+  #reverted: Money = zero;
   readonly #walkUp: WalkUpService | undefined;
   readonly #unfollowOffers: () => void;
 
@@ -140,6 +144,7 @@ class TerminalShell implements TerminalHandle {
     this.#session = newSession(parts.terminal.name, parts.terminal.printers);
     const walkUp = parts.service.attachWalkUp?.(parts.terminal.name, {
       user: () => this.#visit?.person.id,
+      isSigningIn: () => isSigningIn(this.#session.state),
       offerChanged: () => this.#publishScreen(),
       resume: () => this.#dispatch({ name: "photocopy" }),
       admit: (user) => this.#dispatch({ name: "photocopy", person: toPerson(user) }),
@@ -315,6 +320,7 @@ class TerminalShell implements TerminalHandle {
     switch (effect.name) {
       case "signed-in": {
         this.#effects.noteSignIn();
+        this.#reverted = zero;
         this.#slot = this.#parts.service.takeCoins?.(effect.user, this.#parts.terminal.name, {
           coin: (amount) =>
             this.#dispatch({ name: "coin", amount, returnable: this.#slot?.givesBack === true }),
@@ -347,6 +353,7 @@ class TerminalShell implements TerminalHandle {
       case "cancel-card":
         return this.#parts.service.cancelCard?.(this.#parts.terminal.name);
       case "give-back":
+        this.#reverted = zero;
         return void this.#slot?.giveBack(effect.amount).then(
           (rest) => this.#dispatch({ name: "given-back", id: effect.id, ...rest }),
           (error: unknown) => {
@@ -379,7 +386,8 @@ class TerminalShell implements TerminalHandle {
 
   async #settleVisit({ id, user, paid }: Extract<Effect, { name: "settle-visit" }>): Promise<void> {
     this.#closeDevices();
-    const ending = await this.#walkUp?.settle({ user, paid, endCardPayment: () => this.#endPayment() });
+    const endCardPayment = (): Promise<Money> => this.#endPayment().then(() => this.#reverted);
+    const ending = await this.#walkUp?.settle({ user, paid, endCardPayment });
     this.#dispatch({ name: "settled", id, ending: ending ?? {} });
   }
 
@@ -389,7 +397,12 @@ class TerminalShell implements TerminalHandle {
       if (this.#payment) await this.#endPayment();
       const paid = (await service.payByCard?.(user, amount, terminal.name)) ?? refuse("card-not-paid");
       if (isRefusal(paid)) return this.#dispatch({ name: "failed", id, problem: paid });
-      this.#payment = paid;
+      this.#payment = {
+        done: () => {
+          if (paid.isUnspent?.()) this.#reverted = money(this.#reverted + amount);
+          return paid.done();
+        },
+      };
       this.#dispatch({ name: "paid", id });
     } catch (error) {
       log.warn("a card payment failed", { error, terminal: terminal.name });

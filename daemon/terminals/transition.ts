@@ -135,13 +135,18 @@ export class Transition {
   /** Signs the user out. Running prints continue; a print at a stopped printer is cancelled and refunded. */
   leave(state: SignedInState): State {
     this.emit({ name: "signed-out", user: state.visit.person.id });
+    this.leavePrinting(state);
+    return idleState;
+  }
+
+  /** Ends or hands over what the user was printing or paying for, without signing them out yet. */
+  leavePrinting(state: SignedInState): void {
     if (state.name === "paying") this.emit({ name: "cancel-card" });
     if (state.name === "stopped") this.keep(this.stop(state.run));
     if (state.name === "releasing") this.keep(state.run);
     // The user did not accept the new price or answer the question, so that job stays held and the others are
     // printed.
     if (state.name === "price-changed" || state.name === "question") this.keep(this.advance(state.run));
-    return idleState;
   }
 
   keep(run: PrintRun | undefined): void {

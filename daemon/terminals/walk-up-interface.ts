@@ -9,8 +9,11 @@ export interface LeavingVisitor {
   readonly user: UserId;
   /** What they paid at the terminal in this session. */
   readonly paid: Money;
-  /** Takes or reverts their open bank card payment. It is called once their copies are charged. */
-  readonly endCardPayment: () => Promise<void>;
+  /**
+   * Takes or reverts their open bank card payment. It is called once their copies are charged, and resolves to
+   * the part of `paid` that goes back to bank cards.
+   */
+  readonly endCardPayment: () => Promise<Money>;
 }
 
 export interface WalkUpService {
@@ -29,6 +32,8 @@ export interface WalkUpService {
 export interface WalkUpTerminal {
   /** Returns who is signed in. */
   user(): UserId | undefined;
+  /** Says whether somebody is typing a code or a PIN, or waiting for its check. */
+  isSigningIn(): boolean;
   offerChanged(): void;
   /** Brings the terminal's visit onto the screen if that is free, because it holds money. */
   resume(): void;

@@ -31,12 +31,21 @@ export function holdsVisitorMoney(state: State): boolean {
   return current.name === "copying" && hasBegun(current);
 }
 
-/** Handles the wish to photocopy. A phone also takes over from the screen that showed its QR code. */
+const isTyping = ({ name }: State): boolean => ["code", "pin", "card-secret"].includes(name);
+
+/** Says whether somebody is typing a code or a PIN, or waiting for its check. */
+export const isSigningIn = (state: State): boolean =>
+  isTyping(state) || state.name === "checking" || state.name === "checking-pin";
+
+/**
+ * Handles the wish to photocopy. A phone also takes over from the screen that showed its QR code. A coin that fell
+ * before the slot closed interrupts the typing of a code, so that it does not wait for the next person.
+ */
 export function startCopying(turn: Transition, state: State, { person }: InputNamed<"photocopy">): State {
   const current = state.name === "countdown" ? state.under : state;
   const isFree = ["idle", "identify", "message"].includes(state.name);
   if (!person)
-    return isFree
+    return isFree || isTyping(state)
       ? { name: "checking", id: turn.request({ name: "begin-walk-up" }), since: turn.now }
       : state;
   if (current.name === "copying" && !hasBegun(current)) turn.leave(current);

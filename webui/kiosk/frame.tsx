@@ -7,8 +7,8 @@ import frame from "./frame.module.css";
 import { usePress } from "./keys.ts";
 
 interface KeyBarProps {
-  /** The second line of the key that leaves, such as the money that it returns. */
-  readonly note?: string | undefined;
+  /** The amount that leaving returns. */
+  readonly change?: string | undefined;
   /** The keypad key that leaves too. */
   readonly badge?: string | undefined;
   /** What leaving does where nobody is signed in. */
@@ -18,7 +18,7 @@ interface KeyBarProps {
   readonly children?: ReactNode;
 }
 
-export function KeyBar({ note, badge, leave, aside, children }: KeyBarProps) {
+export function KeyBar({ change, badge, leave, aside, children }: KeyBarProps) {
   const { say } = useWords();
   const press = usePress();
   return (
@@ -26,7 +26,13 @@ export function KeyBar({ note, badge, leave, aside, children }: KeyBarProps) {
       <TouchButton className={frame.key} data-key="leave" onClick={leave ?? (() => press({ on: "leave" }))}>
         <IconLogout aria-hidden />
         <span className={frame.lines}>
-          <b>{say("kiosk.leave")}</b> {note !== undefined && <span>{note}</span>}
+          <b>{say("kiosk.leave")}</b>{" "}
+          {change !== undefined && (
+            <>
+              <span className={frame.sentence}>{say("photocopy.returns", { amount: change })}</span>
+              <span className={frame.amount}>{change}</span>
+            </>
+          )}
         </span>
         {badge !== undefined && <KeyBadge of={badge} />}
       </TouchButton>

@@ -35,7 +35,7 @@ export function CopyingScreen({ screen }: CopyingProps) {
       </div>
       <KeyBar
         badge="*"
-        note={change > 0 ? wording.say("photocopy.returns", { amount: wording.money(change) }) : undefined}
+        change={change > 0 ? wording.money(change) : undefined}
         aside={offer && <AmountList kind="tariff" rows={listTariff(wording, offer)} />}
       />
     </>

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
 import { money } from "../../../daemon/domain/money/money.ts";
-import { inactivityMs } from "../../../daemon/terminals/states-and-timeouts.ts";
+import { inactivityMs, readingMs } from "../../../daemon/terminals/states-and-timeouts.ts";
 import { createTerminal } from "../../../daemon/terminals/terminal.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { MemoryService } from "./memory-service.ts";
@@ -90,3 +90,16 @@ for (const [who, waitMs, expected] of [
     assert.partialDeepStrictEqual(terminal.screen(), expected);
     assert.equal(service.asked.length, 1);
   });
+
+test("a touch does not accept the new price of an only, unchosen document before it can be read", async (t) => {
+  const { service, clock, terminal, poster } = await signIn(t);
+  service.held.delete(poster);
+  service.price("hall", 600, 2_000);
+  clock.advance(100);
+  assert.partialDeepStrictEqual(terminal.screen(), { state: "list", chosen: 0, order: { total: 1_800 } });
+  await terminal.touch({ on: "print", total: 1_800 });
+  assert.equal(service.asked.length, 0);
+  clock.advance(readingMs);
+  await terminal.touch({ on: "print", total: 1_800 });
+  assert.equal(service.asked.length, 1);
+});

@@ -47,16 +47,16 @@ export async function giveChange(parts: ChangeParts, leaver: Leaver): Promise<Vi
     waitFor(parts, () => copiers.settle(terminal, user)),
     waitFor(parts, () => !hasSlot || (slot()?.isClosedFor(user) === true && isBooked())),
   ]);
-  await leaver.endCardPayment();
+  const paid = leaver.paid - (await leaver.endCardPayment());
   if (!isCharged || !isBooked()) return undefined;
   const changeFrom = isWalkUp ? 0 : await countRows(parts, user);
-  const staying = isWalkUp ? 0 : Math.max(0, creditOfVisitor(parts, user) - leaver.paid);
+  const staying = isWalkUp ? 0 : Math.max(0, creditOfVisitor(parts, user) - paid);
   const due = (): Money => money(Math.max(0, creditOfVisitor(parts, user) - staying));
   await slot()
     ?.payOut(user, due())
     .catch((error: unknown) => log.warn("change was interrupted", { error, terminal }));
   if (!(await waitFor(parts, isBooked))) return undefined;
-  await paymentDevices.issueVoucherForRest(terminal, user, due());
+  await paymentDevices.issueVoucherForRest(terminal, user, due(), { atMost: due() });
   if (due() > 0) return undefined;
   const rows = { user, changeFrom, count: await countRows(parts, user) };
   const receipt = buildVisitReceipt(parts, rows);

@@ -128,13 +128,21 @@ export class WalkUpPoint implements WalkUpService {
     // A box without a vote may give neither change nor a voucher.
     if (!tariff || accounting.query({ name: "box", id: box })?.role === "observer") return undefined;
     const ways = defined({
-      coins: this.coins,
+      coins: this.#terminal.user() !== undefined || this.#mayExpectCoins() ? this.coins : undefined,
       cards: paymentDevices.takesCards(this.#name) || undefined,
       phone: takesPhones()
         ? `${origin()}/guest?copy=${createCopierTicket(this.#parts, this.#name)}`
         : undefined,
     });
     return Object.keys(ways).length > 0 ? { ...tariff, ...ways } : undefined;
+  }
+
+  /** An idle slot with a customer is taking an operator's trial coin. A first coin needs room for its visit. */
+  #mayExpectCoins(): boolean {
+    const { accounting } = this.#parts;
+    if (this.#slot?.hasCustomer && this.#terminal.user() === undefined) return false;
+    const user = this.#visit && accounting.query({ name: "user", id: this.#visit.user });
+    return user !== undefined || accounting.query({ name: "has-room-for-visit" });
   }
 
   async #followVisit(): Promise<void> {
@@ -154,7 +162,8 @@ export class WalkUpPoint implements WalkUpService {
     }
     if (this.#offer?.coins) await walkUpVisits.mark(this.#name, "hasSlot");
     const isPaused = (clock.monotonic() - this.#usedAt) % pause.everyMs > pause.everyMs - pause.forMs;
-    const isOpen = this.#offer?.coins && !isPaused && !visit.isEnding && this.#leaving === undefined;
+    const isBusy = visit.isEnding || this.#leaving !== undefined || this.#terminal.isSigningIn();
+    const isOpen = this.#offer?.coins && !isPaused && !isBusy && this.#mayExpectCoins();
     this.#slot?.expect(isOpen ? visit.user : undefined);
   }
 

@@ -15,6 +15,8 @@ export interface CardPayment {
    * Finishes the card payment. Call it when the job that it pays for has been printed or its owner has left.
    */
   done(): Promise<void>;
+  /** Says whether none of it is spent, so that finishing it now would revert it. */
+  isUnspent(): boolean;
 }
 
 const roundUpToCents = (amount: Money): number => Math.ceil((amount * 100) / currencyUnit);
@@ -104,7 +106,8 @@ export class CardTerminal {
       return refusal;
     }
     this.#printing = payment.n;
-    return { done: () => this.#endPrint(payment, this.#spendable(user) < before + payment.amount) };
+    const isUnspent = (): boolean => this.#spendable(user) >= before + payment.amount;
+    return { isUnspent, done: () => this.#endPrint(payment, !isUnspent()) };
   }
 
   async #endPrint(payment: CardPaymentRecord, isSpent: boolean): Promise<void> {

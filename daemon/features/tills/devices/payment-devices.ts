@@ -250,12 +250,14 @@ export class PaymentDevices {
 
   /**
    * Issues a voucher for the amount that could not be paid out in coins. Only temporary anonymous users
-   * (visits) get a voucher, because their accounts expire soon. Other users keep the credit.
+   * (visits) get a voucher, because their accounts expire soon. Other users keep the credit. The voucher takes the
+   * whole balance, unless `limit` is given.
    */
   async issueVoucherForRest(
     terminal: TerminalName,
     user: UserId,
     amount: Money,
+    limit?: { readonly atMost: Money },
   ): Promise<{ code?: string; amount?: Money }> {
     const { accounting, random, secrets, titleOf, box, clock } = this.#parts;
     if (amount <= 0 || accounting.query({ name: "user", id: user })?.visit === undefined) return {};
@@ -270,6 +272,7 @@ export class PaymentDevices {
       user,
       batch,
       voucher: voucherIndex(secrets, code),
+      ...limit,
     });
     return isRefusal(outcome) ? {} : { code: formatVoucherCode(code), amount: outcome.amount };
   }

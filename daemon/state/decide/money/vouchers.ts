@@ -36,7 +36,7 @@ export interface VoucherCommands {
   "redeem-voucher": { input: { user: UserId; voucher: string }; answer: { balance: Money; amount: Money } };
   /** Turns a visitor's remaining money into one voucher of the batch, and creates the batch if it is new. */
   "give-voucher": {
-    input: { user: UserId; batch: Pick<VoucherBatch, "id" | "title">; voucher: string };
+    input: { user: UserId; batch: Pick<VoucherBatch, "id" | "title">; voucher: string; atMost?: Money };
     answer: { amount: Money };
   };
 }
@@ -139,7 +139,7 @@ function giveVoucher(command: Command<"give-voucher">, view: View): { amount: Mo
   const account =
     view.get(keys.user(id))?.visit === undefined ? undefined : view.get(keys.account(userAccount(id)));
   if (!account) return refuse("account-authorization-failed");
-  const amount = freeOwnBalance(account);
+  const amount = money(Math.min(freeOwnBalance(account), command.atMost ?? Infinity));
   if (amount <= 0) return badInput("amount", "positive");
   if (view.get(keys.voucher(voucher)) !== undefined) return refuse("command-conflict");
   const before = view.get(keys.voucherBatch(batch.id)) ?? {

@@ -6,10 +6,11 @@ import { type PrinterName, type UserId, userAccount } from "../../../domain/ids.
 import { isLogin, normalizeLogin } from "../../../domain/people/login.ts";
 import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { isCardValid, type User } from "../../../domain/people/user.ts";
-import { maxVisitHours, maxVisits, visitDigits, visitMs } from "../../../domain/people/visit.ts";
+import { maxVisitHours, visitDigits, visitMs } from "../../../domain/people/visit.ts";
 import { hasLevel, longVisitsFrom, offeredPagesFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
+import { hasRoomForVisit } from "../../visit-room.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { addCard } from "../access/credentials.ts";
@@ -59,13 +60,11 @@ export const visitCommands: CommandTable<VisitCommands> = {
 
 type Command<N extends keyof VisitCommands> = CommandOf<VisitCommands, N>;
 
-const maxVisitsOfOlderBoxes = 1_000;
-
 function beginVisit(command: Command<"begin-visit">, view: View): User | Refusal {
   const { user: id, login, displayName: name, language, group, index, digits, session } = command;
   const visits = view.get(keys.visitCount) ?? 0;
   const mayBeLong = hasLevel(view, longVisitsFrom);
-  if (visits >= (mayBeLong ? maxVisits : maxVisitsOfOlderBoxes)) return refuse("visits-full");
+  if (!hasRoomForVisit(view)) return refuse("visits-full");
   const hours = mayBeLong ? (command.hours ?? 1) : 1;
   if (!(hours >= 1)) return badInput("hours", "positive");
   if (hours > maxVisitHours) return badInput("hours", "too-big", { n: maxVisitHours });

@@ -15,6 +15,7 @@ import { foldForSearch, splitSearchWords } from "../../../domain/search-text.ts"
 import { isUserActive, type User } from "../../../domain/people/user.ts";
 import { listChoices, type SearchableChoice } from "../../activities.ts";
 import { keys } from "../../keys.ts";
+import { hasRoomForVisit } from "../../visit-room.ts";
 import type { PeopleQuery } from "../../people-index.ts";
 import type { StateReader } from "../../reader.ts";
 import type { SortPosition } from "../../sorted-index.ts";
@@ -66,6 +67,7 @@ export interface PeopleQueries {
   "users-after": { input: { after?: UserId; limit: number }; answer: readonly User[] };
   /** The length of a new sign-in code, which depends on the people of all sites. */
   "new-code-digits": { input: object; answer: number };
+  "has-room-for-visit": { input: object; answer: boolean };
   "is-login-taken": { input: { login: string }; answer: boolean };
   "user-count": { input: { within?: Reach }; answer: number };
   /** Closed users who had this login. With `owed`, only those who still have a balance. */
@@ -165,6 +167,7 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
     ],
     scope: { whole: "A filtered page would end the paging early. Callers look each user up again." },
   },
+  "has-room-for-visit": { answer: (state) => hasRoomForVisit(state), scope: "unscoped" },
   "new-code-digits": { answer: (state) => newCodeDigits(state.get(keys.userCount) ?? 0), scope: "unscoped" },
   "is-login-taken": {
     answer: (state, { login }) => findPersonByLogin(login, peopleLookups(state)) !== undefined,

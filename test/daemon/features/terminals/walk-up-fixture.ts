@@ -18,7 +18,7 @@ import type { CardPayControls } from "../../../../devices/cashless.ts";
 import { MemoryService } from "../../terminals/memory-service.ts";
 import { goodTrial, startCopierBox } from "../copiers/copier-fixture.ts";
 
-const hall = "hall" as TerminalName;
+export const hall = "hall" as TerminalName;
 
 /** A coin acceptor with a hopper of 5 cents. */
 class CoinMachine implements CashControls {
@@ -104,7 +104,7 @@ function startTerminal({ it, clock, copiers }: Awaited<ReturnType<typeof startCo
     terminal.close();
     return points.stop();
   };
-  return { core, visits, paymentDevices, terminal, point: points.at(hall) ?? assert.fail(), stop };
+  return { core, visits, paymentDevices, service, terminal, point: points.at(hall) ?? assert.fail(), stop };
 }
 
 /** Starts a terminal beside a locked copier. All amounts are in cents. */
@@ -149,6 +149,7 @@ export async function startWalkUp(t: TestContext, copier: Partial<Copier> = {}) 
     machine,
     reader,
     text,
+    until,
     running: () => running,
     shows: (pattern: RegExp) => until(String(pattern), () => pattern.test(text())),
     async press(keys: string): Promise<void> {

@@ -3,10 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
+import { maxVisits } from "../../../../daemon/domain/people/visit.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { readCopierTicket } from "../../../../daemon/features/terminals/walk-up/links.ts";
 import { goodTrial } from "../copiers/copier-fixture.ts";
-import { startWalkUp } from "./walk-up-fixture.ts";
+import { hall, startWalkUp } from "./walk-up-fixture.ts";
 
 const ready = /Start your copies/;
 
@@ -137,4 +139,94 @@ test("a phone opens the copier once it has paid and the terminal is free, and ke
   assert.equal(readCopierTicket(core, ticket.replace("hall", "cdi")), undefined);
   clock.advance(30 * 60_000);
   assert.equal(readCopierTicket(core, ticket), undefined);
+});
+
+/** Begins a visit that has paid this many cents on its phone. */
+async function payByPhone(
+  { running, world, by, shows }: Awaited<ReturnType<typeof startWalkUp>>,
+  cents: number,
+): Promise<User> {
+  const user = await running().visits.beginAtTerminal("en");
+  assert.ok(!isRefusal(user));
+  const amount = money(cents * 100);
+  world.must({ name: "top-up", by, id: "phone" as CommandId, user: user.id, amount, reason: "phone" });
+  await shows(/# Photocopy/);
+  return user;
+}
+
+test("the voucher for what a hopper lacks takes nothing of a phone's credit", async (t) => {
+  const box = await startWalkUp(t);
+  const { shows, press, insert, running, machine } = box;
+  machine.stock = 4;
+  running().point.admit(await payByPhone(box, 100));
+  await shows(ready);
+  await insert(50);
+  await shows(/Credit left €1\.50/);
+  await press("*");
+  await shows(/Voucher €0\.30 \S+ Your change €0\.20/);
+  assert.partialDeepStrictEqual(running().terminal.screen(), { ending: { kept: 10_000 } });
+});
+
+test("reverted bank card payments bring no change out of a phone's credit", async (t) => {
+  const box = await startWalkUp(t);
+  const { shows, press, running, machine, reader } = box;
+  running().point.admit(await payByPhone(box, 20));
+  await shows(/Credit left €0\.20/);
+  await press("1");
+  await shows(/Credit left €0\.35/);
+  await press("2");
+  await shows(/Credit left €0\.95/);
+  await press("*");
+  await shows(/€0\.20 stays on your phone/);
+  assert.deepEqual([reader.acts, machine.given], [["authorise 15", "revert", "authorise 75", "revert"], 0]);
+});
+
+test("the slot closes while a code is typed, and a coin that was faster comes onto the screen", async (t) => {
+  const { until, press, insert, running, machine } = await startWalkUp(t);
+  const state = (): string => running().terminal.screen().state;
+  await until("the slot to open", () => machine.isOpen);
+  await press("1");
+  await until("the slot to close", () => !machine.isOpen);
+  assert.equal(state(), "code");
+  await press("*");
+  await until("the slot to open", () => machine.isOpen);
+  await press("1");
+  await insert(50);
+  await until("the code to leave the screen", () => state() !== "code");
+  assert.equal(state(), "copying");
+});
+
+test("the idle screen asks for no coins during a trial coin", async (t) => {
+  const { until, shows, running } = await startWalkUp(t);
+  const { paymentDevices, service, point } = running();
+  await shows(/Gives change/);
+  const stop = new AbortController();
+  void paymentDevices.tryCoin(hall, service.user({ login: "operator" }), stop.signal);
+  await until("the offer to lose its coins", () => !point.offer?.coins);
+  stop.abort();
+  await shows(/Gives change/);
+});
+
+test("the idle slot is closed for as long as no more visits can begin", async (t) => {
+  const { until, shows, insert, running, machine, world } = await startWalkUp(t);
+  await until("the slot to open", () => machine.isOpen);
+  world.records.set("/q/count/visit", { value: maxVisits, revision: 1 });
+  await until("the slot to close", () => !machine.isOpen);
+  assert.equal(running().point.offer?.coins, undefined);
+  world.records.set("/q/count/visit", { value: 0, revision: 1 });
+  await insert(50);
+  await shows(ready);
+});
+
+test("a visitor who signed in by code, paid in coins and copied gets change at the timeout", async (t) => {
+  const { until, shows, press, insert, copy, running, machine, clock } = await startWalkUp(t);
+  const { service, visits } = running();
+  await shows(/# Photocopy/);
+  Object.assign(service, { signInByCode: () => visits.beginAtTerminal("en") });
+  await press("123456#");
+  await insert(100);
+  clock.advance(1);
+  await until("a copy", () => copy(1) === undefined);
+  await shows(/Your change €0\.85/);
+  assert.equal(machine.given * 5, 85);
 });
