@@ -22,7 +22,7 @@ export const patronOf = (user: User | undefined): Patron | undefined =>
 
 /**
  * Says whether an account that has a barcode is that of the barcode's present holder, since libraries give old cards
- * to new patrons. The system's own number decides. Without one, the names must have a word in common.
+ * to new patrons. The system's own number decides. Without one, one name must have all words of the other.
  */
 export function isSamePatron({ patron: before, name }: User, { patron, displayName }: PatronFacts): boolean {
   if (!before) return false;
@@ -30,8 +30,12 @@ export function isSamePatron({ patron: before, name }: User, { patron, displayNa
     return before.number.subject === patron.number.subject;
   if (displayName === "" || displayName === name || name === before.barcode) return true;
   const known = listWords(name);
-  return listWords(displayName).some((word) => known.includes(word));
+  const given = listWords(displayName);
+  return isPartOf(known, given) || isPartOf(given, known);
 }
+
+const isPartOf = (part: readonly string[], whole: readonly string[]): boolean =>
+  part.length > 0 && part.every((word) => whole.includes(word));
 
 const listWords = (name: string): readonly string[] => foldForSearch(name).match(/\p{L}{2,}/gu) ?? [];
 

@@ -32,7 +32,7 @@ export const maxPagesBetweenReadings = 100_000;
  * lacks it.
  */
 export function counterDelta(before: Counts, after: Counts, name: AnyCounter): number {
-  const oldValue = before[name];
+  const oldValue = before[name] ?? findRenamedCount(before, after, name);
   const newValue = after[name];
   if (oldValue === undefined || newValue === undefined) return 0;
   return newValue < oldValue &&
@@ -40,6 +40,23 @@ export function counterDelta(before: Counts, after: Counts, name: AnyCounter): n
     newValue < maxPagesBetweenReadings
     ? newValue + wrapsAt - oldValue
     : newValue - oldValue;
+}
+
+/** Earlier releases stored a row of several paper sizes under the name of one of them. */
+const formerRows: Readonly<Record<string, readonly string[]>> = {
+  oversize: ["a3"],
+  "a3/ledger": ["a3", "ledger"],
+  "b4/legal": ["large", "legal"],
+  "a4/letter": ["letter"],
+};
+
+/** Returns a counter's earlier value under its former name, unless the copier still has a counter of that name. */
+function findRenamedCount(before: Counts, after: Counts, name: AnyCounter): number | undefined {
+  const [kind, row = ""] = name.split(":");
+  const former = formerRows[row]
+    ?.map((size) => `${kind}:${size}` as AnyCounter)
+    .find((each) => before[each] !== undefined && after[each] === undefined);
+  return former === undefined ? undefined : before[former];
 }
 
 /** Says whether the counts include any counter for a paper size. */

@@ -1,7 +1,7 @@
 // Finds in the ledger what earlier imports have booked. The ids of the ledger's rows are the only record of
 // that, so every box knows it for as long as the ledger is kept.
 import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
-import { isMoneyRow, type Row } from "../../domain/money/ledger.ts";
+import { isMoneyRow, movementOfRow, type Row } from "../../domain/money/ledger.ts";
 import { inTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
 import type { ListedAmount } from "./listed-amounts.ts";
 
@@ -9,6 +9,8 @@ export interface Booking {
   readonly amount: number;
   /** In ms since 1970. */
   readonly at: number;
+  /** True for a payment or a gift. */
+  readonly isNewMoney?: boolean;
 }
 
 export interface BookedCredit {
@@ -22,7 +24,10 @@ export interface BookedCredit {
 
 export function toBooking(rows: readonly Row[]): Booking | undefined {
   const row = rows.find(isMoneyRow);
-  return row && { amount: row.legs[0]?.amount ?? 0, at: row.at };
+  if (!row) return undefined;
+  const movement = movementOfRow(row);
+  const isNewMoney = movement === "top-up" || movement === "grant";
+  return { amount: row.legs[0]?.amount ?? 0, at: row.at, isNewMoney };
 }
 
 /**
@@ -87,7 +92,7 @@ export interface BookedList {
   readonly entries: readonly BookedEntry[];
   /** Set if this very file was sent before. */
   readonly isRepeat?: boolean;
-  /** For a new list, how many of its amounts another list has booked too, if that is most of them. */
+  /** For a new list, how many of its amounts another list has booked too, if that is most of them or all of the other. */
   readonly overlap?: number;
 }
 
@@ -119,12 +124,12 @@ export async function findBookedList(
     const found = { prefix: `${root}${first}.${file}`, entries, isRepeat };
     if (isRepeat && entries.length > 0) return found;
     const shared = entries.filter(isListed).length;
-    overlap = Math.max(overlap, shared);
+    if (2 * shared > rows || entries.every(fits)) overlap = Math.max(overlap, shared);
     const isCorrection = shared === entries.length && files.some((each) => countRows(each) === rows);
     const isExtension = 2 * shared > rows && entries.length <= rows && entries.every(fits);
     if ((isCorrection || isExtension) && entries.length > best.entries.length) best = found;
   }
-  return best.entries.length === 0 && 2 * overlap > rows ? { ...best, overlap } : best;
+  return best.entries.length === 0 && overlap > 0 ? { ...best, overlap } : best;
 }
 
 const countRows = (file: string): number => Number.parseInt(file, 10);

@@ -1,6 +1,7 @@
 // Decides for each amount in a list of people whether it is due, booked already, or refused. Payments and gifts
 // are booked once for each list, and opening balances once for each person and product.
 import type { Accounting } from "../../accounting.ts";
+import { ErasedPeople } from "../../books/erased-people.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import { maxMovementAmount } from "../../domain/money/movement.ts";
 import { sumBy } from "../../domain/sum.ts";
@@ -40,7 +41,7 @@ export interface CreditRow {
   readonly user: UserId | undefined;
 }
 
-type BookedRow = CreditRow & Booking;
+type BookedRow = CreditRow & Pick<Booking, "at">;
 
 export interface CreditPlan {
   readonly sums: CreditSums;
@@ -75,7 +76,7 @@ export async function planCredit(
     const { row, login: what, amount } = each;
     const booking = earlier.get(row) ?? (isPerList ? undefined : findOpening(deps, each, source.from));
     if (!booking) due.push(each);
-    else if (booking.amount === amount) already.push({ ...each, ...booking });
+    else if (booking.amount === amount) already.push({ ...each, at: booking.at });
     else refused.set(row, { row, why: "other-opening", what });
   }
   // A list that is sent again does not bring back somebody who has been closed or erased since.
@@ -168,6 +169,7 @@ function isOpenAccount({ accounting }: CreditPlanDeps, id: UserId): boolean {
 /**
  * Finds the rows that a list has booked. A row may lead to another account than it did then, because its person was
  * erased or renamed, or a namesake was chosen. It is then matched with a booking of its amount that no row claims.
+ * Unless the very same file was sent before, that booking's account must have had the row's login.
  */
 async function matchEntries(
   { accounting, findBooking }: CreditPlanDeps,
@@ -184,35 +186,62 @@ async function matchEntries(
   };
   for await (const { row, user, amount } of inTurns(rows))
     claim(row, user && unclaimed.get(entryKeyOf(user, amount)));
-  const logins = new Set(rows.map(({ login }) => login));
-  const mayBeListed = ({ user: id }: BookedEntry): boolean => {
-    if (!accounting.query({ name: "is-in-scope", user: id })) return false;
-    const user = accounting.query({ name: "user", id });
-    return isRepeat || !user || user.erasedAt !== undefined || logins.has(user.login);
-  };
-  const byAmount = Map.groupBy(unclaimed.values().filter(mayBeListed), ({ amount }) => amount);
-  // People without an account come first, because the erased are among them.
+  const listUnclaimed = (): BookedEntry[] =>
+    [...unclaimed.values()].filter(({ user }) => accounting.query({ name: "is-in-scope", user }));
+  const takeByLogin = indexByFormerLogin(accounting, listUnclaimed());
+  for await (const each of inTurns(rows)) if (!found.has(each.row)) claim(each.row, takeByLogin(each));
+  if (!isRepeat) return found;
+  const byAmount = Map.groupBy(listUnclaimed(), ({ amount }) => amount);
+  // People without an account come first, because the removed are among them.
   for await (const { row, amount } of inTurns([...rows.filter(({ user }) => !user), ...rows]))
     if (!found.has(row)) claim(row, byAmount.get(amount)?.pop());
   return found;
 }
 
+/** Returns a function that takes an entry of a row's amount, if a closed or erased account had the row's login. */
+function indexByFormerLogin(
+  accounting: CreditPlanDeps["accounting"],
+  entries: readonly BookedEntry[],
+): (row: CreditRow) => BookedEntry | undefined {
+  const users = new Set(entries.map(({ user }) => user));
+  const erasures = accounting.query({ name: "erasures" }).filter(({ user }) => users.has(user));
+  const erased = new ErasedPeople(erasures.map((each) => ({ ...each, marks: { ...each.marks, since: 0 } })));
+  // The login of an erased account is empty.
+  const byLogin = Map.groupBy(entries, ({ user: id, amount }) =>
+    entryKeyOf(accounting.query({ name: "user", id })?.login ?? "", amount),
+  );
+  return ({ login, amount }) =>
+    byLogin.get(entryKeyOf(login, amount))?.pop() ??
+    (erased.isLogin(login, 0) ? byLogin.get(entryKeyOf("", amount))?.pop() : undefined);
+}
+
 /**
  * Recognises a list of opening balances that is sent again as payments, or as another product's: most of its
  * people have an opening balance, and each of those equals the listed amount.
+ *
+ * Earlier releases booked payments and gifts as opening balances too, and skipped whoever had one. Different
+ * balances therefore do not count if most of the equal ones are payments or gifts that were booked after them.
  */
 async function matchOpeningBalances(
   deps: CreditPlanDeps,
   rows: readonly CreditRow[],
 ): Promise<ReadonlyMap<number, Booking>> {
   const found = new Map<number, Booking>();
+  let skipped = 0;
+  let lastSkippedAt = 0;
   for await (const each of inTurns(rows)) {
     const openings = creditProducts.flatMap((from) => findOpening(deps, each, from) ?? []);
     const equal = openings.find(({ amount }) => amount === each.amount);
     if (equal) found.set(each.row, equal);
-    else if (openings.length > 0) return new Map();
+    else if (openings.length > 0) {
+      skipped++;
+      lastSkippedAt = Math.max(lastSkippedAt, ...openings.map(({ at }) => at));
+    }
   }
-  return 2 * found.size > rows.length ? found : new Map();
+  const repeated = [...found.values()].filter(
+    ({ at, isNewMoney }) => skipped === 0 || (isNewMoney && at > lastSkippedAt),
+  );
+  return 2 * repeated.length > rows.length - skipped ? found : new Map();
 }
 
 const openingPrefix = (from: string, user: UserId): string => `opening.${from}.${user}`;

@@ -175,7 +175,10 @@ export class PeopleImporter {
         const outcome = await (step.isNew ? this.#add(step, by) : this.#change(step, by));
         if (outcome && !step.isNew) changed--;
         if (outcome) return refuseRow(outcome);
-        if (step.isNew) newcomers.push(step.row);
+        if (step.isNew) {
+          newcomers.push(step.row);
+          refused.push(...(await this.#assignReleaseAndAliases(step, by)));
+        }
         refused.push(...(await this.#assignCardsAndCode(step, by)));
         if (!step.pin) return;
         const pinRefusal = this.#deps.pins.add(step.user, step.pin, {
@@ -320,16 +323,28 @@ export class PeopleImporter {
       ...pickFields(row, personFieldNames),
       ...defined({ endsAt: row.endsAt, listKeys: row.listKeys }),
     });
-    if (isRefusal(outcome)) return outcome;
-    const { logins, release } = row;
-    const change = {
-      ...(logins ? { logins } : {}),
-      ...(release && release !== "default" ? { release } : {}),
-    };
-    // A refusal is ignored: if an additional login already belongs to another user, it stays with that user.
-    if (Object.keys(change).length > 0)
-      await this.#deps.accounting.execute({ name: "change-user", by, user, change });
-    return undefined;
+    return isRefusal(outcome) ? outcome : undefined;
+  }
+
+  /** Gives a new user their way of release and each of their aliases, and returns what is refused. */
+  async #assignReleaseAndAliases({ user, row: person }: PersonStep, by: Actor): Promise<RefusedRow[]> {
+    const { accounting } = this.#deps;
+    const { row, login, logins: aliases = [], release } = person;
+    const refused: RefusedRow[] = [];
+    if (release && release !== "default") {
+      const outcome = await accounting.execute({ name: "change-user", by, user, change: { release } });
+      if (isRefusal(outcome)) refused.push({ row, why: rowProblemOf(outcome, "not-now"), what: login });
+    }
+    const given: string[] = [];
+    for (const alias of aliases) {
+      const change = { logins: [...given, alias] };
+      const outcome = await accounting.execute({ name: "change-user", by, user, change });
+      if (isRefusal(outcome)) {
+        const why = rowProblemOf(outcome, outcome.refused === "already-exists" ? "alias-twice" : "bad-login");
+        refused.push({ row, why, what: alias });
+      } else given.push(alias);
+    }
+    return refused;
   }
 
   async #change({ user, profile }: PersonStep, by: Actor): Promise<Refusal | undefined> {

@@ -275,7 +275,13 @@ function payingTables(
 
 /** Lists the profile's simple fields under their stored names. */
 const profileOf = (user: User): Cells[] =>
-  Object.entries({ ...user, former: Object.values(user.former ?? {}).flat() }).flatMap(([name, value]) => {
+  Object.entries({
+    ...user,
+    former: Object.values(user.former ?? {}).flat(),
+    "patron.barcode": user.patron?.barcode,
+    "patron.category": user.patron?.category,
+    "patron.blocked": user.patron?.blocked,
+  }).flatMap(([name, value]) => {
     if (secretFields.has(name) || value === undefined || (typeof value === "object" && !Array.isArray(value)))
       return [];
     const text = Array.isArray(value)

@@ -6,7 +6,7 @@ import type { Refusal } from "../../domain/refusal.ts";
 import { mailedRoles, type ReportMail } from "../../domain/reports/report-mail.ts";
 import type { Call } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";
-import type { Language } from "../../words/index.ts";
+import { type Language, toFullLanguage } from "../../words/index.ts";
 import { checkMeterName } from "../meters/index.ts";
 import type { reportMailRoutes } from "./routes/report-mails.ts";
 
@@ -26,7 +26,7 @@ export async function addReportMail(
   };
   const mail = {
     id: uuidv7(core.clock.now(), core.random),
-    language,
+    language: toFullLanguage(language),
     zone: core.zone,
     ...request,
     ...recipients,

@@ -26,6 +26,15 @@ const dayForm = new RegExp(`^(?:${dayForms.join("|")})(?:[ T]\\d\\d?:[\\d:]+)?$`
 /** The code `1-45` becomes `Jan-45`. An intake or a project may really be named so. */
 const monthForm = new RegExp(`^${month}-\\d\\d$`, "i");
 
+/** Spreadsheets write English months with a capital, so `jan-12` is somebody's login. */
+const smallEnglishMonth = /^(?:jan|feb|mar|apr|may|jun|jul|aug|sep)-/;
+
+/** Removes the brackets by which an operator says that `[2026-09-01]` is meant as it stands. */
+export function unwrapDateLike(cell: string): string {
+  const inner = /^\[(.+)\]$/.exec(cell)?.[1];
+  return inner !== undefined && (dayForm.test(inner) || monthForm.test(inner)) ? inner : cell;
+}
+
 /** Says whether a number has more than the 15 digits that a spreadsheet keeps, and so has not been rounded. */
 export const isUnroundedLongNumber = (cell: string): boolean => /^\d{15}0*[1-9]\d*$/.test(cell);
 
@@ -38,6 +47,7 @@ export function findDamage(cell: string, kind: ValueKind, keepsLongNumbers = fal
   if (kind === "other") return undefined;
   if (exponentForm.test(cell)) return "shortened";
   if ((keepsLongNumbers ? /^[1-9]\d{14}0{4,}$/ : /^[1-9]\d{14}0+$/).test(cell)) return "lost-digits";
-  if (dayForm.test(cell) || (kind === "code" && monthForm.test(cell))) return "made-date";
+  if (dayForm.test(cell) || (kind === "code" && monthForm.test(cell) && !smallEnglishMonth.test(cell)))
+    return "made-date";
   return kind === "code" && numberForm.test(cell) ? "made-number" : undefined;
 }

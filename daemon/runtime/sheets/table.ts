@@ -1,7 +1,7 @@
 // A spreadsheet with its columns mapped to fields, and the checks that every row of every list must pass.
 import { defined } from "../../domain/defined.ts";
 import type { LongWork } from "../../domain/long-work.ts";
-import { type Damage, findDamage, isUnroundedLongNumber, type ValueKind } from "./damage.ts";
+import { type Damage, findDamage, isUnroundedLongNumber, unwrapDateLike, type ValueKind } from "./damage.ts";
 import type { SheetRow } from "./sheet.ts";
 
 export interface TableColumn<Field extends string> {
@@ -142,7 +142,7 @@ export const cellsOfField = <Field extends string>(
   { columns }: Pick<ImportTable<Field>, "columns">,
   { cells }: SheetRow,
   field: Field,
-): string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field);
+): string[] => cells.filter((cell, i) => cell !== "" && columns[i]?.field === field).map(unwrapDateLike);
 
 /** Makes an item of each row, or refuses the row. Of several items with one name, the first is taken. */
 export function* parseTableRows<Field extends string, Item extends object, Why extends string>(

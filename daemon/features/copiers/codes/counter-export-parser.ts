@@ -3,6 +3,7 @@ import { defined } from "../../../domain/defined.ts";
 import type { LongWork } from "../../../domain/long-work.ts";
 import { sumAll } from "../../../domain/sum.ts";
 import { unwrapCode } from "../../../runtime/sheets/cells.ts";
+import { unwrapDateLike } from "../../../runtime/sheets/damage.ts";
 import type { SheetRow } from "../../../runtime/sheets/sheet.ts";
 import {
   buildImportTable,
@@ -75,7 +76,7 @@ export function* readCounterFile(
     const table = buildImportTable(lines, { rules, headAt: at, fields });
     const unreadCodes: string[] = [];
     const parseRow = ({ row, cells }: SheetRow): CountedCode | RefusedCell<string> => {
-      const code = cleanCell(cells[codePlace] ?? "");
+      const code = unwrapDateLike(cleanCell(cells[codePlace] ?? ""));
       if (code === "") return { row, why: "no-code", what: "" };
       const counts = computeCounts(columns, (place) => parseCount(cells[place]));
       if (Object.values(counts).every(Number.isSafeInteger)) return { code, counts };

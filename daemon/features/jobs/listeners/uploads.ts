@@ -14,7 +14,7 @@ import type { Accounting } from "../../../accounting.ts";
 
 export interface UploadParts {
   readonly reads: readonly DocumentFormat[];
-  readonly intake: Pick<Intake, "submit">;
+  readonly intake: Pick<Intake, "submit" | "whenRecorded">;
   readonly giveWay: () => () => void;
 }
 
@@ -41,7 +41,7 @@ export const createUploader =
         if (isRefusal(format)) return format;
         if (!reads.includes(format) || (format === "text/plain" && !mayBeText(declared)))
           return refuse("document-format-not-supported");
-        return await intake.submit(
+        const job = await intake.submit(
           {
             queue,
             sender,
@@ -54,6 +54,9 @@ export const createUploader =
           format,
           arriving.document,
         );
+        // A visitor's limits are checked against the recorded jobs, which must include this one.
+        if (!isRefusal(job) && user.visit !== undefined) await intake.whenRecorded(job.id);
+        return job;
       } finally {
         arriving.close();
       }

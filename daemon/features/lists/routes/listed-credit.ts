@@ -47,8 +47,8 @@ export const creditAnswer = {
     .exactOptional()
     .meta(
       note(
-        "How many amounts of a new list an earlier list had too, if that is most of them",
-        "nombre de montants d'une nouvelle liste qu'une précédente avait aussi, s'ils sont la majorité",
+        "How many amounts of a new list an earlier list had too, if that is most of them or the whole earlier list",
+        "nombre de montants d'une nouvelle liste qu'une précédente avait aussi, s'ils sont la majorité ou toute la précédente",
       ),
     ),
   creditedNewcomers: z

@@ -145,7 +145,7 @@ export const imports = {
   "import.why.lost-digits":
     "Excel seems to have rounded {what}. Enter it again as text. If it is right, put a space in it.",
   "import.why.made-date":
-    "“{what}” looks like a date made by Excel. Format the column as text, and enter it again.",
+    "“{what}” looks like a date made by Excel. Enter it again as text, or in [brackets] if it is right.",
   "import.why.made-number":
     "“{what}” is written like an amount. Format the column as text, and enter it again.",
   "import.why.header": "This row repeats the column names.",

@@ -152,7 +152,7 @@ export const imports: Translation<typeof english> = {
   "import.why.lost-digits":
     "Excel semble avoir arrondi {what}. Ressaisissez-le au format Texte. S'il est juste, insérez-y une espace.",
   "import.why.made-date":
-    "« {what} » ressemble à une date créée par Excel. Mettez la colonne au format Texte, puis ressaisissez la valeur.",
+    "« {what} » ressemble à une date créée par Excel. Ressaisissez la valeur au format Texte, ou entre [crochets] si elle est juste.",
   "import.why.made-number":
     "« {what} » est écrit comme un montant. Mettez la colonne au format Texte, puis ressaisissez la valeur.",
   "import.why.header": "Cette ligne répète les titres des colonnes.",

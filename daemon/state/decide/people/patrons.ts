@@ -46,9 +46,16 @@ function recordPatron(command: CommandOf<PatronCommands>, view: View): User | Re
   const groups = patron.category === undefined ? [] : [patron.category];
   const user = setLogins(view, before, withMemberships(view, groupGiver, changed, { groups }));
   view.put(keys.user(user.id), user);
+  if (before.patron?.number?.subject !== patron.number?.subject) unlinkPatron(view, before);
   if (patron.number) view.put(keys.linked(patron.number.subject), user.id);
   appendAuditRow(view, command, known ? "user changed" : "user added", login);
   return user;
+}
+
+/** Deletes the link from the library system's own number to this user. */
+export function unlinkPatron(view: View, { id, patron }: User): void {
+  const subject = patron?.number?.subject;
+  if (subject !== undefined && view.get(keys.linked(subject)) === id) view.delete(keys.linked(subject));
 }
 
 /** Finds the account by the barcode, or for a replaced card by the system's own number. */

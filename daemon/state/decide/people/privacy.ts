@@ -14,6 +14,7 @@ import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
 import { checkLeaverSettled, wasRemoved } from "./leavers.ts";
+import { unlinkPatron } from "./patrons.ts";
 import { forgetPushedUser } from "./scim.ts";
 
 export interface PrivacyCommands {
@@ -106,6 +107,7 @@ function eraseUser(command: Command<"erase-user">, view: View): Done | Refusal {
     keys.pushAddresses(id),
   );
   forgetPushedUser(view, before);
+  unlinkPatron(view, before);
   const anonymized: User = {
     id,
     realm: before.realm,

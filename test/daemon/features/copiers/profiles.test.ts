@@ -123,3 +123,15 @@ test("the documented table of copier makes matches the profiles in the code", as
     assert.ok(table.includes(`| \`${name}\` | ${cells} |`), `${way} ${name}: ${cells}`);
   }
 });
+
+test("A3 copies keep their size when an upgrade renames their counter", () => {
+  const stored = { layout: "any", copy: 10, "copy:a3": 4 };
+  for (const renamed of ["copy:oversize", "copy:a3/ledger"]) {
+    const counts: Counts = { layout: "any", copy: 13, [renamed]: 6 };
+    const { unbooked } = applyCounterReading(
+      { visits: [], unbooked: [], look: { at: 0, counts: stored } },
+      { at: 1, counts, lateMs: 0, control: "counted", hasPrinted: false },
+    );
+    assert.deepEqual(unbooked[0]?.sizes, [{ color: false, size: "a3", count: 2 }]);
+  }
+});

@@ -101,6 +101,7 @@ test("damage is recognised in the forms that spreadsheets write, and similar cod
     "123,45678",
     "12-03-45",
     "marc-12",
+    "jan-12",
     "123456789012340",
     "0123456789012340",
     "10.0.0.5",

@@ -305,3 +305,19 @@ test("a list's column of Windows names leads their jobs to its people", async (t
   const match = accounting.query({ name: "sent-name", sent: "SCHOOL\\pmartin" });
   assert.equal(match.fits === "one" && match.user.login, "paul");
 });
+
+test("a newcomer's alias that is taken is named, and the rest of the row is kept", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  const done = await importer().run(list("login;alias;release\nbob;rob|ann|bobby;manual"), by, choices);
+  assert.partialDeepStrictEqual(done, { added: 1, refused: [{ row: 2, why: "alias-twice", what: "ann" }] });
+  const bob = accounting.query({ name: "user-by-login", login: "bob" });
+  assert.deepEqual(bob?.logins, ["rob", "bobby"]);
+  assert.notEqual(bob?.release, "default");
+});
+
+test("a login or a group that looks like a date is taken in brackets", async (t) => {
+  const { accounting, importer } = await setUp(t);
+  await importer().run(list("login;groups\njan-12;[2026-09-01]\n[mai-12];[2026-09-01]"), by, choices);
+  for (const login of ["jan-12", "mai-12"])
+    assert.deepEqual(accounting.query({ name: "user-by-login", login })?.groups, ["2026-09-01"]);
+});

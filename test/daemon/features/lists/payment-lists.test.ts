@@ -2,6 +2,10 @@
 // sums of every import add up.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { hashUserIdentifiers } from "../../../../daemon/books/erased-people.ts";
+import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { operator as by } from "../../state/school.ts";
 import type { ImportPreview } from "../../../../daemon/features/lists/routes/imports.ts";
 import { type ServedBox, startTestApi } from "../../http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
@@ -123,4 +127,38 @@ test("a large list of payments waits for an approval, and so does booking it aga
     assert.equal(await post(query), undefined);
   }
   assert.deepEqual(await readBalances(site.it), [37, 38]);
+});
+
+test("a much longer list warns that it contains an earlier one", async () => {
+  await using it = await startWithPeople();
+  await send(it, march);
+  assert.equal((await send(it, `${march}\nzoe;3\nnoe;4`)).overlap, 2);
+});
+
+const idOf = ({ box }: ServedBox, login: string): UserId =>
+  box.deps.accounting.query({ name: "user-by-login", login })?.id ?? assert.fail("no account");
+
+test("a list of payments that an earlier release booked pays only those whom it skipped", async () => {
+  await using it = await startWithPeople();
+  await must(it.web, "POST /imports", "login;name\nzoe;Zoe");
+  const user = idOf(it, "zoe");
+  const id = `opening.list.${user}.1` as CommandId;
+  it.box.world.now += 60_000;
+  it.box.world.must({ name: "top-up", by, id, user, amount: money(3 * euro), reason: "Opening credit" });
+  assert.deepEqual((await send(it, `${march}\nzoe;3`)).split, [15, 3, 0]);
+  assert.deepEqual((await send(it, `${march}\nzoe;3`)).split, [0, 18, 0]);
+  assert.deepEqual((await send(it, "lea;5\npaul;5\nzoe;4")).split, [14, 0, 0]);
+});
+
+test("what an erased person got is not taken for a newcomer's, nor given again", async () => {
+  await using it = await startWithPeople();
+  const give = (rows: string) => send(it, `${march}\n${rows}`, "creditAs=offered");
+  await give("zoe;3");
+  const user = idOf(it, "zoe");
+  await must(it.web, "DELETE /users/zoe");
+  const marks = hashUserIdentifiers("salt", { user, logins: ["zoe"], names: [] });
+  it.box.world.must({ name: "erase-user", by, user, marks, tokens: [], sessions: [] });
+  assert.deepEqual((await give("noe;3")).split, [3, 15, 0]);
+  const { split, refusedRows } = await give("noe;3\neva;3\nzoe;3");
+  assert.deepEqual([split, refusedRows], [[3, 21, 0], [6]]);
 });

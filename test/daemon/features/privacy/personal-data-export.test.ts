@@ -70,6 +70,10 @@ test("a personal data export includes copies, scans, budgets and approvals, but 
   ])
     assert.ok(file.includes(`<td>${cells.join("</td><td>")}</td>`), cells[0]);
   assert.doesNotMatch(file, /a hash/);
+  assert.match(
+    render({ ...data, user: { ...user, patron: { barcode: "B200", category: "Adult", blocked: true } } }),
+    /<td>B200<.*<td>Adult<.*<td>patron\.blocked</s,
+  );
   const json = /<script type="application\/json" id="data">(.*)<\/script>/.exec(file)?.[1] ?? "";
   assert.deepEqual(JSON.parse(json).scans[0].name, "Contract <1>.pdf");
 

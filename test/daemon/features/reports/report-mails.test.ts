@@ -4,11 +4,13 @@ import { test } from "node:test";
 import type { UserId } from "../../../../daemon/domain/ids.ts";
 import { noSums } from "../../../../daemon/domain/reports/report.ts";
 import type { ReportMail } from "../../../../daemon/domain/reports/report-mail.ts";
+import { addReportMail } from "../../../../daemon/features/reports/report-mail-setup.ts";
 import { sendDueReports, sendReportNow } from "../../../../daemon/features/reports/report-mails.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { startSmtpServer } from "../../../fakes/smtp-server.ts";
 import { requestApi, startTestApi } from "../../http/api-fixture.ts";
 
@@ -247,4 +249,16 @@ test("a report that a department's administrator ordered reads only that departm
   assert.ok(mock.callCount() > 0);
   for (const call of mock.calls)
     assert.partialDeepStrictEqual(call.arguments[0], { departments: ["Physique"] });
+});
+
+test("a report mail is stored with a language in which reports are written", async () => {
+  const { deps } = fakeBox(new ManualClock());
+  const request = partial<Parameters<typeof addReportMail>[1]>({
+    ...monthly,
+    to: [...monthly.to],
+    printer: undefined,
+  });
+  assert.partialDeepStrictEqual(await addReportMail(deps, request, { by, language: "es" }), {
+    language: "en",
+  });
 });

@@ -23,6 +23,7 @@ import { setSiteAuthorities } from "../../../../daemon/runtime/outgoing/site-aut
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
 import { priceRelease } from "../../../../daemon/state/decide/jobs/payer-and-print-checks.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
 import { People } from "../../../../daemon/state/people.ts";
 import { answerQuery } from "../../../../daemon/state/queries.ts";
 import type { StateReader } from "../../../../daemon/state/reader.ts";
@@ -288,4 +289,34 @@ test("the test names a wrong account, a port of the box and a certificate that i
   assert.equal(await enter(), "Zoé Lang");
   await secure.close();
   assert.partialDeepStrictEqual(await library.test(), { problem: "refused" });
+});
+
+test("without a number, a longer name is the same patron, and a shared first name is not", async (t) => {
+  const { enter, zoe } = await setUp(t, "koha");
+  await enter();
+  Object.assign(zoe, { name: "Zoé Martin" });
+  assert.equal(await enter(), "patron-taken");
+  Object.assign(zoe, { name: "Zoé Lang-Martin" });
+  assert.equal(await enter(), "Zoé Lang-Martin");
+});
+
+test("neither a former number nor that of an erased patron leads to the account", async (t) => {
+  const { enter, world, account } = await setUp(t);
+  await enter();
+  const { id: user, name: displayName, patron } = account();
+  const former = patron?.number ?? assert.fail("no number");
+  const number = { issuer: "another system", subject: "new-number" as User["id"] };
+  const readLinks = () => [former, number].map(({ subject }) => world.get(keys.linked(subject)));
+  world.must({ name: "record-patron", by: operator, user, displayName, patron: { barcode, number } });
+  assert.deepEqual(readLinks(), [undefined, user]);
+  world.must({ name: "close-user", by: operator, user, jobs: [], reason: "left" });
+  world.must({
+    name: "erase-user",
+    by: operator,
+    user,
+    marks: { salt: "", hashes: [] },
+    tokens: [],
+    sessions: [],
+  });
+  assert.deepEqual(readLinks(), [undefined, undefined]);
 });

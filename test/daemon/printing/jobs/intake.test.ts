@@ -4,6 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { BoxId, JobId, UserId } from "../../../../daemon/domain/ids.ts";
 import type { Job, Sender } from "../../../../daemon/domain/jobs/job.ts";
+import type { User } from "../../../../daemon/domain/people/user.ts";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import { createUploader } from "../../../../daemon/features/jobs/listeners/uploads.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { createIntake } from "../../../../daemon/printing/jobs/intake.ts";
 import type { Submission } from "../../../../daemon/printing/jobs/submission.ts";
 import { isFault } from "../../../../daemon/runtime/faults.ts";
@@ -344,4 +348,21 @@ test("one client reaching its limit of unfinished job submissions does not block
   assertAccepted(await intake.submit(anybody("ann", "10.0.0.7"), pdf, streamOfChunks(randomDocument(10))));
   slow.go();
   assertAccepted(await sending);
+});
+
+test("a visitor's upload is answered only once its job is recorded", async (t) => {
+  const { intake } = await createIntakeFixture(t);
+  t.mock.method(intake, "whenRecorded", async (id: JobId) => {
+    intake.markRecorded(id);
+    return true;
+  });
+  const upload = createUploader(
+    { intake, reads: [pdf], giveWay: () => () => undefined },
+    partial<Accounting>({}),
+  );
+  const { queue, sender } = buildSubmission();
+  const user = partial<User>({ visit: "a visit" });
+  const document = streamOfChunks(Buffer.from("%PDF-1.7"));
+  assertAccepted(await upload({ user, queue, sender, document, title: "Essay", address: "", declared: pdf }));
+  assert.deepEqual(intake.freshJobs(), []);
 });
