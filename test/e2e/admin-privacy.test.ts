@@ -73,13 +73,14 @@ test("credit imported from Gespage shows totals before and after, and is granted
     .getByLabel("Ou collez une liste")
     .fill("Nom;Nom affiché;Crédit\nkarim;Karim Benali;12,50\nines;Inès Roux;7,50");
   await page.getByRole("button", { name: "Lire la liste" }).click();
-  await page.getByText("Après l'import").waitFor();
-  assert.equal(await page.getByText("20,00 €").count(), 2, "listed, and after");
+  await page.getByRole("radio", { name: "Reprendre" }).waitFor();
   assert.ok(
     await page.getByRole("button", { name: "Importer 2 personnes" }).isDisabled(),
     "the page asks first",
   );
   await page.getByRole("radio", { name: "Reprendre" }).check();
+  await page.getByText("Après l'import").waitFor();
+  assert.equal(await page.getByText("20,00 €").count(), 3, "listed, due and after");
   await picture("admin-import-credit");
   if (isSweep) await accessible();
   await page.getByRole("button", { name: "Importer 2 personnes" }).click();

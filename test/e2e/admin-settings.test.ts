@@ -26,7 +26,7 @@ test("the settings page searches, validates and saves settings, which apply afte
   await page.getByLabel("Chercher un réglage").fill("e");
   await page.getByText("À modifier dans quoin.yaml:4.").waitFor();
   await page.getByLabel("Chercher un réglage").fill("duree garde");
-  await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).waitFor();
+  await page.getByRole("link", { name: /^Modifier\s: Durée de garde$/ }).waitFor();
   await page.goto(`${box.ready.http}/admin/settings?q=spool.holdHours`);
   await page.locator('[data-setting="spool.holdHours"] input:focus').fill("demain");
   await page.reload();
@@ -51,9 +51,9 @@ test("the settings page searches, validates and saves settings, which apply afte
   await page.getByText("Prend effet après un redémarrage").waitFor({ state: "detached" });
   await picture("admin-settings-saved");
   if (isSweep) await accessible();
-  await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).click();
+  await page.getByRole("link", { name: /^Modifier\s: Durée de garde$/ }).click();
   await page.getByRole("button", { name: /Revenir à la valeur par défaut/ }).click();
-  await page.getByRole("link", { name: /^Modifier\s: Durée de garde/ }).waitFor();
+  await page.getByRole("link", { name: /^Modifier\s: Durée de garde$/ }).waitFor();
   assert.equal(await page.getByText("modifié par Odile Marchand").count(), 0);
 });
 
