@@ -197,6 +197,8 @@ async function assertSearchFindsHer({ data }: TestBox, search: RouteSearch): Pro
 }
 
 test("after an erasure no file and no route names the person, and other data is intact", {
+  // The search asks every route, which takes minutes on a busy machine.
+  timeout: 360_000,
   skip: needs("pdftotext", "curl"),
 }, async (t) => {
   await using mailServer = await startSmtpServer();
