@@ -10,8 +10,8 @@ const columns = { name: 2, total: 4, color: 5 } as const;
 
 const layout: CounterLayout = {
   name: "epson",
-  proof: "recording",
-  proofs: { copies: "recording", color: "recording", sizes: "recording", faxesReceived: "recording" },
+  proof: "programs",
+  proofs: { copies: "programs", color: "programs", sizes: "programs", faxesReceived: "programs" },
   locate: async (source) => {
     const rows = await source.rows([`${functions}.${columns.name}`]);
     // Other tools disagree on whether this column holds a name or a type number, so accept both.
