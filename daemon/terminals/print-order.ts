@@ -55,7 +55,7 @@ export function priceAtPrinter(rows: readonly Row[], printer: PrinterName): Prin
   return { printer, ...defined({ price, refusal: moved.map(refusalOf).find((refusal) => refusal) }) };
 }
 
-/** Lists the terminal's other printers that accepted the job which has now stopped. */
+/** Lists the terminal's other printers on which a stopped print could be finished. */
 export function listPrintersForRest({
   visit,
   run: { current },

@@ -35,7 +35,7 @@ export interface WalkUpTerminal {
   /** Says whether somebody is typing a code or a PIN, or waiting for its check. */
   isSigningIn(): boolean;
   offerChanged(): void;
-  /** Brings the terminal's visit onto the screen if that is free, because it holds money. */
+  /** Shows the credit that a visitor has paid in at this terminal, unless somebody is signed in. */
   resume(): void;
   /** Signs in a visitor who paid on their phone, if the terminal is free. */
   admit(user: User): void;

@@ -14,7 +14,7 @@ export const sizeSentences = (language: Language, changes: readonly SizeChange[]
     return fill(language, `size.${outcome}`, { pages, to: formatSize(to), percent: String(percent) });
   });
 
-/** Describes the encoded changes of size that a refusal or a message holds. */
+/** Says in sentences how pages are resized. `encoded` is the form that refusals and messages store. */
 export const sizeText = (language: Language, encoded: string): string =>
   sizeSentences(language, parseSizeChanges(encoded)).join(" ");
 

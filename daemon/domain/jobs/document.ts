@@ -248,7 +248,7 @@ export interface Ticket extends PrintOptions {
   readonly pagePapers?: readonly PagePaper[];
 }
 
-/** The paper of some consecutive pages, which count from 1. */
+/** The paper on which the pages `from` to `to` are printed. The first page is number 1. */
 export interface PagePaper {
   readonly from: number;
   readonly to: number;
