@@ -107,7 +107,7 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   await menu.getByRole("link", { name: "Personnes" }).waitFor();
   assert.deepEqual(await client.call("GET /api/v1/payers", {}), payers);
   const { hiddenTabs } = await client.call("GET /api/v1/unused-services", {});
-  assert.deepEqual([hiddenTabs?.includes("vouchers"), hiddenTabs?.includes("cash-desk")], [true, false]);
+  assert.deepEqual([hiddenTabs.includes("vouchers"), hiddenTabs.includes("cash-desk")], [true, false]);
 });
 
 test("the command line presets an empty box that has no name yet", async (t) => {

@@ -18,22 +18,22 @@ import { ledgerPages, refundPages } from "./credit/pages.tsx";
 import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
-import { jobPages } from "./jobs/pages.tsx";
+import { jobFieldPages, jobPages } from "./jobs/pages.tsx";
 import { leasePages, leaseRecords } from "./leases/pages.tsx";
-import { budgetPages, budgetRecords, groupPages, limitPages } from "./who-may-what/pages.tsx";
+import { budgetPages, budgetRecords, groupPages, limitPages, rulePages } from "./who-may-what/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
 import { mailPages } from "./notifications/pages.tsx";
 import type { ConsolePage, FixLink, MenuTab, MenuKey, RecordPage } from "./parts/console-page.ts";
 import type { Permission } from "./parts/permissions.tsx";
 import { findSettingLink } from "./parts/setting-links.ts";
-import { paymentPages } from "./payments/pages.tsx";
-import { peoplePages, peopleRecords } from "./people/pages.tsx";
+import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
+import { peoplePages, peopleRecords, sitePages, unitPages } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
 import { printServerPages } from "./print-servers/pages.tsx";
 import { printerRecords } from "./printer-page/pages.tsx";
 import { pricePages, printerPages, queuePages } from "./printers/pages.tsx";
 import { privacyPages } from "./privacy/pages.tsx";
-import { closedMonthPages, movedReportPages, reportEntries } from "./reports/pages.tsx";
+import { closedMonthPages, reportEntries } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
 import { signInPages } from "./sign-in/pages.tsx";
 import { aboutPages, logPages, servicePages } from "./diagnosis/pages.tsx";
@@ -50,39 +50,57 @@ export interface MenuHead {
   readonly tabs: readonly MenuTab[];
 }
 
-/** Gives each page a tab of its own. */
-const asTabs = (...lists: (readonly ConsolePage[])[]): MenuTab[] =>
-  lists.flat().map((page) => ({ key: page.label, pages: [page] }));
-
-/**
- * Puts several pages under one tab. The tab opens the first page, and buttons beside its title lead to the
- * others.
- */
-const asOneTab = (key: MenuTab["key"], ...lists: (readonly ConsolePage[])[]): MenuTab => ({
-  key,
-  pages: lists.flat(),
-});
-
 const menu: readonly MenuHead[] = [
-  { key: "menu.home", Icon: IconHome, tabs: asTabs(homePages) },
-  { key: "menu.jobs", Icon: IconFileText, tabs: asTabs(jobPages, scanPages, printRoomPages) },
+  { key: "menu.home", Icon: IconHome, tabs: [{ key: "menu.home", segments: homePages }] },
+  {
+    key: "menu.jobs",
+    Icon: IconFileText,
+    tabs: [
+      { key: "menu.documents", segments: jobPages },
+      { key: "admin.page.scans", segments: scanPages },
+      { key: "menu.orders", topic: "print-room", segments: printRoomPages },
+    ],
+  },
   {
     key: "menu.printers",
     Icon: IconPrinter,
-    tabs: asTabs(printerPages, copierPages, queuePages, terminalPages, printServerPages, leasePages),
+    tabs: [
+      {
+        key: "menu.by-place",
+        segments: [...printerPages, ...copierPages, ...terminalPages, ...clusterPages],
+        linked: statusPages,
+      },
+      { key: "admin.page.queues", topic: "queues", segments: [...queuePages, ...printServerPages] },
+      { key: "admin.page.leases", topic: "leases", segments: leasePages },
+    ],
   },
-  { key: "menu.people", Icon: IconUsers, tabs: asTabs(peoplePages, directoryPages, listPages) },
-  { key: "menu.who-may-what", Icon: IconListCheck, tabs: asTabs(groupPages, pricePages, limitPages) },
+  {
+    key: "menu.people",
+    Icon: IconUsers,
+    tabs: [
+      { key: "admin.page.everybody", segments: peoplePages },
+      { key: "admin.page.groups", topic: "groups", segments: unitPages },
+      { key: "menu.arrivals", topic: "directories", segments: directoryPages, linked: listPages },
+    ],
+  },
+  {
+    key: "menu.who-may-what",
+    Icon: IconListCheck,
+    tabs: [
+      { key: "menu.group-cards", topic: "who-may-what", segments: [...groupPages, ...limitPages] },
+      { key: "menu.rules", topic: "rules", segments: rulePages, linked: jobFieldPages },
+    ],
+  },
   {
     key: "menu.money",
     Icon: IconCurrencyEuro,
     tabs: [
-      asOneTab("admin.page.cash-desk", tillPages),
-      // People look for prices here too. The page itself belongs to the first menu entry that lists it.
-      ...asTabs(pricePages, budgetPages, voucherPages),
-      asOneTab("menu.online", paymentPages),
-      asOneTab("menu.refunds", refundPages),
-      ...asTabs(ledgerPages, closedMonthPages),
+      { key: "admin.page.cash-desk", topic: "cash-desk", segments: tillPages },
+      { key: "menu.prices", segments: pricePages },
+      { key: "admin.page.budgets", topic: "budgets", segments: budgetPages },
+      { key: "menu.payments", topic: "payments", segments: [...paymentPages, ...refundPages] },
+      { key: "admin.page.vouchers", topic: "vouchers", segments: voucherPages },
+      { key: "admin.page.ledger", segments: [...closedMonthPages, ...ledgerPages] },
     ],
   },
   { key: "menu.reports", Icon: IconChartLine, tabs: reportEntries },
@@ -90,23 +108,21 @@ const menu: readonly MenuHead[] = [
     key: "menu.settings",
     Icon: IconAdjustmentsHorizontal,
     tabs: [
+      { key: "admin.page.establishment", segments: [...establishmentPages, ...sitePages] },
       {
-        ...asOneTab("menu.services", servicePages, mailPages, signInPages, networkPages, backupPages),
-        linksItsPages: true,
+        key: "menu.services",
+        segments: servicePages,
+        linked: [...mailPages, ...signInPages, ...networkPages, ...backupPages, ...paymentContractPages],
       },
-      ...asTabs(establishmentPages),
-      { ...asOneTab("menu.boxes", clusterPages, statusPages), linksItsPages: true },
-      ...asTabs(privacyPages, approvalPages),
-      asOneTab("admin.page.api", apiPages),
-      asOneTab("admin.page.log", logPages, aboutPages),
-      asOneTab("menu.advanced", advancedPages),
+      { key: "menu.security", segments: [...privacyPages, ...approvalPages] },
+      { key: "menu.advanced", segments: [...advancedPages, ...apiPages, ...logPages, ...aboutPages] },
     ],
   },
 ];
 
-export const consolePages: readonly ConsolePage[] = [
-  ...new Set(menu.flatMap((head) => head.tabs).flatMap((tab) => tab.pages)),
-];
+const listPagesOf = ({ segments, linked = [] }: MenuTab): ConsolePage[] => [...segments, ...linked];
+
+export const consolePages: readonly ConsolePage[] = menu.flatMap((head) => head.tabs).flatMap(listPagesOf);
 
 export const recordPages: readonly RecordPage[] = [
   ...peopleRecords,
@@ -114,7 +130,6 @@ export const recordPages: readonly RecordPage[] = [
   ...printerRecords,
   ...leaseRecords,
   ...boxRecords,
-  ...movedReportPages,
 ];
 
 type HasPermission = (permission: Permission) => boolean;
@@ -123,16 +138,23 @@ type HasPermission = (permission: Permission) => boolean;
 export const mayOpenPage = ({ permissions }: Pick<ConsolePage, "permissions">, may: HasPermission): boolean =>
   permissions.some(may);
 
+/** Somebody who may not open the page that links to the others gets those as segments. */
+function filterTab(tab: MenuTab, may: HasPermission): MenuTab {
+  const segments = tab.segments.filter((page) => mayOpenPage(page, may));
+  const linked = tab.linked?.filter((page) => mayOpenPage(page, may)) ?? [];
+  return segments.length > 0 ? { ...tab, segments, linked } : { ...tab, segments: linked, linked: [] };
+}
+
 /** Returns the menu without the pages that a user with these permissions may not open. */
 export const filterMenu = (may: HasPermission): readonly MenuHead[] =>
   menu
     .map((head) => ({
       ...head,
-      tabs: head.tabs
-        .map((tab) => ({ ...tab, pages: tab.pages.filter((page) => mayOpenPage(page, may)) }))
-        .filter((tab) => tab.pages.length > 0),
+      tabs: head.tabs.map((tab) => filterTab(tab, may)).filter((tab) => tab.segments.length > 0),
     }))
     .filter((head) => head.tabs.length > 0);
+
+export const tabUrl = (tab: MenuTab | undefined): string => tab?.segments[0]?.at ?? "/admin";
 
 interface Place {
   readonly head: MenuHead;
@@ -146,7 +168,7 @@ interface Place {
  */
 export function findPlace(path: string, heads: readonly MenuHead[]): Place | undefined {
   const places = heads.flatMap((head) =>
-    head.tabs.flatMap((tab) => tab.pages.map((page) => ({ head, tab, page }))),
+    head.tabs.flatMap((tab) => listPagesOf(tab).map((page) => ({ head, tab, page }))),
   );
   return (
     places.find(({ page }) => page.at === path) ??
@@ -174,7 +196,7 @@ export function findFix(code: string, subject = ""): FixLink | undefined {
   const matches = (known: string | RegExp): boolean =>
     typeof known === "string" ? known === code : known.test(code);
   for (const page of consolePages) {
-    const fix = page.fixes.find(({ codes }) => codes.some(matches));
+    const fix = page.fixes?.find(({ codes }) => codes.some(matches));
     if (fix) return { at: fix.at?.(subject) ?? page.at, label: fix.label, permissions: page.permissions };
   }
   return undefined;

@@ -58,7 +58,7 @@ export const handlers: Handlers<typeof routes, DiagnosisContext> = {
 
   "GET /api/v1/unused-services": (context) => ({
     names: listUnusedServices(context),
-    ...defined({ hiddenTabs: listHiddenTabs(context) }),
+    hiddenTabs: listHiddenTabs(context),
   }),
 
   "POST /api/v1/services/{name}/test": (context, { params, by, language }) =>

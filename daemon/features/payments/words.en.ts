@@ -41,7 +41,7 @@ export const payments = {
   "pay.state.expired": "not paid",
   "pay.state.doubt": "being checked",
 
-  "menu.online": "Online payments",
+  "menu.online": "Online",
   "menu.contracts": "Contracts",
   "admin.page.payments": "Online payments",
   "admin.page.payment-contracts": "Payment contracts",

@@ -45,7 +45,7 @@ export const payments: Translation<typeof english> = {
   "pay.state.expired": "non payé",
   "pay.state.doubt": "en vérification",
 
-  "menu.online": "Paiements en ligne",
+  "menu.online": "En ligne",
   "menu.contracts": "Contrats",
   "admin.page.payments": "Paiements en ligne",
   "admin.page.payment-contracts": "Contrats de paiement",

@@ -7,7 +7,7 @@ export const lists = {
   "page.edit.named": "Edit: {name}",
   "page.more-acts": "More actions",
   "page.crumbs": "You are here",
-  "page.further": "More pages",
+  "page.segments": "Views",
   "page.close": "Close",
   "page.undo": "Undo",
   "page.amount.unclear": "“{typed}”: {one} or {other}?",

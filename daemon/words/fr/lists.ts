@@ -9,7 +9,7 @@ export const lists: Translation<typeof english> = {
   "page.edit.named": "Modifier : {name}",
   "page.more-acts": "Autres actions",
   "page.crumbs": "Vous êtes ici",
-  "page.further": "Autres pages",
+  "page.segments": "Vues",
   "page.close": "Fermer",
   "page.undo": "Annuler",
   "page.amount.unclear": "« {typed} » : {one} ou {other} ?",

@@ -7,7 +7,6 @@ export const backupPages: readonly ConsolePage[] = [
   {
     at: "/admin/backup",
     title: "admin.page.backup",
-    label: "admin.page.backup",
     permissions: ["settings.change"],
     help: "backup#backup",
     fixes: [

@@ -45,7 +45,7 @@ export const clusterPages: readonly ConsolePage[] = [
   {
     at: "/admin/boxes",
     title: "admin.page.boxes",
-    label: "menu.cluster",
+    label: "menu.boxes",
     permissions: ["cluster.change"],
     help: "boxes",
     fixes: [

@@ -7,7 +7,6 @@ export const copierPages: readonly ConsolePage[] = [
   {
     at: "/admin/copiers",
     title: "admin.page.copiers",
-    label: "admin.page.copiers",
     permissions: ["equipment.change"],
     service: "copiers",
     setUpWith: "equipment.change",

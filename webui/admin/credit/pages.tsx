@@ -6,10 +6,9 @@ export const refundPages: readonly ConsolePage[] = [
   {
     at: "/admin/refunds",
     title: "admin.page.refunds",
-    label: "admin.page.refunds",
+    label: "menu.refunds",
     permissions: ["money.refund"],
     help: "money#refunds",
-    fixes: [],
     Page: lazySection(() => import("./refund-requests.tsx").then((file) => file.RefundRequestsPage)),
   },
   {
@@ -18,13 +17,11 @@ export const refundPages: readonly ConsolePage[] = [
     label: "menu.leavers",
     permissions: ["money.correct"],
     help: "money#leavers",
-    fixes: [],
     Page: lazySection(() => import("./pay-outs.tsx").then((file) => file.PayOutsPage)),
   },
   {
     at: "/admin/refunds/debts",
     title: "admin.page.debts",
-    label: "admin.page.debts",
     permissions: ["money.correct"],
     help: "money#debts",
     fixes: [{ codes: ["debts"], label: "admin.fix.debts" }],
@@ -33,7 +30,6 @@ export const refundPages: readonly ConsolePage[] = [
   {
     at: "/admin/refunds/suspense",
     title: "admin.page.suspense",
-    label: "admin.page.suspense",
     permissions: ["cluster.change"],
     help: "books#suspense",
     fixes: [{ codes: ["suspense", "payments-held"], label: "admin.fix.suspense" }],
@@ -45,7 +41,6 @@ export const ledgerPages: readonly ConsolePage[] = [
   {
     at: "/admin/ledger",
     title: "admin.page.ledger",
-    label: "admin.page.ledger",
     permissions: ["ledger.see"],
     help: "books",
     fixes: [
@@ -60,10 +55,8 @@ export const ledgerPages: readonly ConsolePage[] = [
   {
     at: "/admin/vat",
     title: "admin.page.vat",
-    label: "admin.page.vat",
     permissions: ["ledger.verify"],
     help: "books#vat",
-    fixes: [],
     Page: lazySection(() => import("./vat.tsx").then((file) => file.VatPage)),
   },
 ];

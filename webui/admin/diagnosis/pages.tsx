@@ -6,7 +6,6 @@ export const servicePages: readonly ConsolePage[] = [
   {
     at: "/admin/settings",
     title: "admin.page.settings",
-    label: "admin.page.settings",
     permissions: ["settings.change"],
     help: "settings#services",
     fixes: [
@@ -23,10 +22,8 @@ export const logPages: readonly ConsolePage[] = [
   {
     at: "/admin/log",
     title: "admin.page.log",
-    label: "admin.page.log",
     permissions: ["log.see"],
     help: "log#log",
-    fixes: [],
     Page: lazySection(() => import("./log.tsx").then((file) => file.LogPage), 640),
   },
 ];
@@ -35,10 +32,8 @@ export const aboutPages: readonly ConsolePage[] = [
   {
     at: "/admin/about",
     title: "admin.page.about",
-    label: "admin.page.about",
     permissions: ["box.see"],
     help: "log#bundle",
-    fixes: [],
     Page: lazySection(() => import("./about.tsx").then((file) => file.AboutPage)),
   },
 ];

@@ -19,7 +19,7 @@ import { ServiceCard, servicePlaces } from "./service-card.tsx";
 import classes from "./services.module.css";
 import { type TabTopic, tabTopics } from "../../../daemon/words/place-kinds.ts";
 import { establishmentQuery } from "../../shared/establishment-query.ts";
-import { pagesByTopic } from "../parts/tab-topics.ts";
+import { topicUrls } from "../parts/tab-topics.ts";
 
 /**
  * Shows the services. A URL with `?q=` is a search for a setting, and is redirected to that setting or its
@@ -122,7 +122,7 @@ function HiddenTabs() {
       <li key={topic}>
         <IconLayoutNavbar size={16} aria-hidden />
         <h2 id={`tab-${topic}`}>
-          <Anchor component={Link} href={pagesByTopic[topic][0]} inherit c="inherit">
+          <Anchor component={Link} href={topicUrls[topic]} inherit c="inherit">
             {say(`place.tab.${topic}`)}
           </Anchor>
         </h2>

@@ -7,7 +7,6 @@ export const directoryPages: readonly ConsolePage[] = [
   {
     at: "/admin/sources",
     title: "admin.page.sources",
-    label: "admin.page.sources",
     permissions: ["people.import"],
     service: "directory",
     setUpWith: "people.import",

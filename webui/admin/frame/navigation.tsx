@@ -2,7 +2,7 @@
 import { Link, useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
 import { useInbox } from "../home/queries.ts";
-import { findFix, findPlace } from "../pages.tsx";
+import { findFix, findPlace, tabUrl } from "../pages.tsx";
 import { Count } from "../parts/marks.tsx";
 import classes from "./navigation.module.css";
 import { useShownMenu } from "./shown-menu.ts";
@@ -17,7 +17,7 @@ export function Navigation({ chosen }: { readonly chosen: () => void }) {
       {heads.map(({ key, Icon, tabs }) => (
         <Link
           key={key}
-          href={tabs[0]?.pages[0]?.at ?? "/admin"}
+          href={tabUrl(tabs[0])}
           className={classes.head}
           aria-current={key === current ? "true" : undefined}
           onClick={chosen}

@@ -1,12 +1,15 @@
-// "Not found" page, with a link to the console's home page.
+// Leads on from an address that has moved, or says that there is no such page.
 import { Anchor } from "@mantine/core";
-import { Link } from "wouter";
+import { Link, Redirect, useLocation, useSearchParams } from "wouter";
 import { EmptyState } from "../../shared/empty.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { findNewAddress } from "../moved-pages.ts";
 import { PageHead } from "../parts/page-head.tsx";
 
 export function NoSuchPage() {
   const { say } = useWords();
+  const newAddress = findNewAddress(useLocation()[0], useSearchParams()[0]);
+  if (newAddress !== undefined) return <Redirect to={newAddress} replace />;
   return (
     <>
       <PageHead title={say("admin.nowhere")} />

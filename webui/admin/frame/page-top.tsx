@@ -1,15 +1,12 @@
 // Renders the top of every page: the slot for the page's title and buttons, and the tabs or the breadcrumbs.
-import { Box, Button } from "@mantine/core";
+import { Box } from "@mantine/core";
 import { type ReactNode, useState } from "react";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
 import { useWords } from "../../shared/words.tsx";
-import { findPlace } from "../pages.tsx";
-import type { MenuTab } from "../parts/console-page.ts";
+import { findPlace, tabUrl } from "../pages.tsx";
 import { Crumbs, HeadSlotContext } from "../parts/page-head.tsx";
 import { TabLinks } from "../parts/tabs.tsx";
 import { useShownMenu } from "./shown-menu.ts";
-
-const addressOf = (tab: MenuTab | undefined): string => tab?.pages[0]?.at ?? "/admin";
 
 export function PageTop({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
@@ -19,16 +16,16 @@ export function PageTop({ children }: { readonly children: ReactNode }) {
   // The page of a record, such as a user or a printer, renders its own title and breadcrumbs.
   if (place?.page.at !== path) return children;
   const { head, tab } = place;
-  const isTab = addressOf(tab) === path;
+  const isTab = tab.segments.includes(place.page);
   const hasTabs = isTab && head.tabs.length > 1;
-  const links = isTab && tab.pages.length > 1 && !tab.linksItsPages && <FurtherPages tab={tab} />;
+  const hasSegments = isTab && tab.segments.length > 1;
   return (
-    <HeadSlotContext value={{ element, title: hasTabs ? say(head.key) : undefined, links }}>
+    <HeadSlotContext value={{ element, title: hasTabs || hasSegments ? say(head.key) : undefined }}>
       {!isTab && (
         <Crumbs
           crumbs={[
-            { at: addressOf(head.tabs[0]), label: say(head.key) },
-            ...(say(tab.key) === say(head.key) ? [] : [{ at: addressOf(tab), label: say(tab.key) }]),
+            { at: tabUrl(head.tabs[0]), label: say(head.key) },
+            ...(say(tab.key) === say(head.key) ? [] : [{ at: tabUrl(tab), label: say(tab.key) }]),
           ]}
         />
       )}
@@ -36,24 +33,19 @@ export function PageTop({ children }: { readonly children: ReactNode }) {
       {hasTabs && (
         <TabLinks
           name={say(head.key)}
-          tabs={head.tabs.map((each) => ({ at: addressOf(each), label: say(each.key) }))}
+          tabs={head.tabs.map((each) => ({ at: tabUrl(each), label: say(each.key) }))}
+          current={tabUrl(tab)}
+        />
+      )}
+      {hasSegments && (
+        <TabLinks
+          name={say("page.segments")}
+          tabs={tab.segments.map(({ at, title, label = title }) => ({ at, label: say(label) }))}
           current={path}
+          areSegments
         />
       )}
       {children}
     </HeadSlotContext>
-  );
-}
-
-function FurtherPages({ tab }: { readonly tab: MenuTab }) {
-  const { say } = useWords();
-  return (
-    <nav aria-label={say("page.further")}>
-      {tab.pages.slice(1).map(({ at, label }) => (
-        <Button key={at} component={Link} href={at} variant="default">
-          {say(label)}
-        </Button>
-      ))}
-    </nav>
   );
 }

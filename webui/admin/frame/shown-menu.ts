@@ -8,7 +8,6 @@ import { filterMenu, findPlace, type MenuHead } from "../pages.tsx";
 import type { ConsolePage, MenuTab } from "../parts/console-page.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useIsServiceOn } from "../parts/services-on.ts";
-import { pagesByTopic } from "../parts/tab-topics.ts";
 
 /** The tab of the open page is always among those returned. */
 export function useShownMenu(): readonly MenuHead[] {
@@ -19,21 +18,17 @@ export function useShownMenu(): readonly MenuHead[] {
   // Until the box has said what is in use, the kind alone decides.
   const hidden =
     useApi("GET /api/v1/unused-services").data?.hiddenTabs ??
-    (place?.tabs && tabTopics.filter((topic) => !placePresets[place.kind].tabs.includes(topic)));
-  const hasTab = ({ at, service, setUpWith }: ConsolePage): boolean => {
-    // Somebody who may set a service up, but cannot open the list of services, needs its tab to do so.
-    if (setUpWith !== undefined && may(setUpWith) && !may("settings.change")) return true;
-    const topic = tabTopics.find((each) => pagesByTopic[each].includes(at));
-    return topic && hidden ? !hidden.includes(topic) : !service || isOn(service);
-  };
+    tabTopics.filter((topic) => !placePresets[place?.kind ?? "school"].tabs.includes(topic));
+  // Somebody who may set a service up, but cannot open the list of services, needs its tab to do so.
+  const isNeededToSetUp = ({ setUpWith }: ConsolePage): boolean =>
+    setUpWith !== undefined && may(setUpWith) && !may("settings.change");
   const permitted = filterMenu(may);
   const open = findPlace(path, permitted)?.tab;
-  const isShown = (head: MenuHead, tab: MenuTab): boolean =>
-    // Prices also have a tab under Money.
-    head.key === "menu.who-may-what" && tab.key === "menu.prices"
-      ? !hidden?.includes("who-may-what")
-      : tab === open || tab.pages.some(hasTab);
+  const isShown = (tab: MenuTab): boolean =>
+    tab === open ||
+    tab.segments.some(isNeededToSetUp) ||
+    (tab.topic ? !hidden.includes(tab.topic) : tab.segments.some(({ service }) => !service || isOn(service)));
   return permitted
-    .map((head) => ({ ...head, tabs: head.tabs.filter((tab) => isShown(head, tab)) }))
+    .map((head) => ({ ...head, tabs: head.tabs.filter(isShown) }))
     .filter(({ tabs }) => tabs.length > 0);
 }

@@ -6,10 +6,8 @@ export const homePages: readonly ConsolePage[] = [
   {
     at: "/admin",
     title: "admin.page.home",
-    label: "admin.page.home",
     permissions: ["console.open"],
     help: "console#home",
-    fixes: [],
     Page: HomePage,
   },
 ];

@@ -6,7 +6,6 @@ export const approvalPages: readonly ConsolePage[] = [
   {
     at: "/admin/approvals",
     title: "admin.page.approvals",
-    label: "admin.page.approvals",
     permissions: ["settings.change"],
     help: "roles#approvals",
     fixes: [{ codes: ["approvals-wait"], label: "admin.fix.approvals" }],
@@ -21,7 +20,6 @@ export const apiPages: readonly ConsolePage[] = [
     label: "menu.api.calls",
     permissions: ["settings.change"],
     help: "integrations#api",
-    fixes: [],
     Page: lazySection(() => import("./api-reference/page.tsx").then((file) => file.ApiPage), 640),
   },
   {
@@ -36,10 +34,8 @@ export const apiPages: readonly ConsolePage[] = [
   {
     at: "/admin/api/webhooks",
     title: "admin.page.webhooks",
-    label: "admin.page.webhooks",
     permissions: ["settings.change"],
     help: "integrations#webhooks",
-    fixes: [],
     Page: lazySection(() => import("./webhooks.tsx").then((file) => file.WebhooksPage)),
   },
 ];

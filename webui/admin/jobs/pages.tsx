@@ -28,7 +28,6 @@ export const jobPages: readonly ConsolePage[] = [
     label: "menu.printing",
     permissions: ["jobs.see"],
     help: "jobs#now",
-    fixes: [],
     Page: () => <LiveJobsPage which="printing" />,
   },
   {
@@ -37,7 +36,6 @@ export const jobPages: readonly ConsolePage[] = [
     label: "menu.history",
     permissions: ["jobs.see"],
     help: "jobs#ended",
-    fixes: [],
     Page: () => <EndedJobsPage which="ended" />,
   },
   {
@@ -55,16 +53,16 @@ export const jobPages: readonly ConsolePage[] = [
     label: "menu.unclaimed",
     permissions: ["jobs.change"],
     help: "jobs#unclaimed",
-    fixes: [],
     Page: () => <LiveJobsPage which="unclaimed" />,
   },
+];
+
+export const jobFieldPages: readonly ConsolePage[] = [
   {
     at: "/admin/jobs/fields",
     title: "admin.page.job-fields",
-    label: "admin.page.job-fields",
     permissions: ["settings.change"],
     help: "jobs#fields",
-    fixes: [],
     Page: lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage)),
   },
 ];

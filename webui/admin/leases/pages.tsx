@@ -6,10 +6,8 @@ export const leasePages: readonly ConsolePage[] = [
   {
     at: "/admin/leases",
     title: "admin.page.leases",
-    label: "admin.page.leases",
     permissions: ["prices.see"],
     help: "leases",
-    fixes: [],
     Page: lazySection(() => import("./leases.tsx").then((file) => file.LeasesPage)),
   },
 ];

@@ -6,10 +6,8 @@ export const listPages: readonly ConsolePage[] = [
   {
     at: "/admin/school-year",
     title: "admin.page.school-year",
-    label: "admin.page.school-year",
     permissions: ["local.change"],
     help: "directories#school-year",
-    fixes: [],
     Page: lazySection(() => import("./school-year.tsx").then((file) => file.SchoolYearPage)),
   },
 ];

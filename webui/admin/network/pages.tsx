@@ -6,7 +6,6 @@ export const networkPages: readonly ConsolePage[] = [
   {
     at: "/admin/network",
     title: "admin.page.network",
-    label: "admin.page.network",
     permissions: ["settings.change"],
     help: "network#address",
     fixes: [{ codes: ["time-unset", "time-stepped", "time-back"], label: "admin.fix.clock" }],
@@ -15,7 +14,6 @@ export const networkPages: readonly ConsolePage[] = [
   {
     at: "/admin/certificate",
     title: "admin.page.certificate",
-    label: "admin.page.certificate",
     permissions: ["settings.change"],
     help: "certificates",
     fixes: [

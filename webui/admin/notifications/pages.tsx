@@ -6,7 +6,6 @@ export const mailPages: readonly ConsolePage[] = [
   {
     at: "/admin/mail",
     title: "admin.page.mail",
-    label: "admin.page.mail",
     permissions: ["settings.change"],
     help: "mail#oauth",
     fixes: [

@@ -1,6 +1,7 @@
 // Types for the description of a console page, which each folder gives in its `pages.tsx`.
 import type { ComponentType } from "react";
 import type { Key } from "../../../daemon/words/index.ts";
+import type { TabTopic } from "../../../daemon/words/place-kinds.ts";
 import type { HelpAddress } from "../../help/chapters.ts";
 import type { Permission } from "./permissions.tsx";
 import type { ServiceName } from "../../../daemon/features/diagnosis/routes/services.ts";
@@ -23,22 +24,25 @@ export interface RecordPage {
 export interface ConsolePage extends RecordPage {
   /** The name by which the search finds the page. */
   readonly title: TitleKey;
-  /** The label of the page's tab or button: the page's title, or a shorter text. */
-  readonly label: TitleKey | MenuKey;
+  /** The label of the page's segment, if it is shorter than the title. */
+  readonly label?: TitleKey | MenuKey;
   /** The problems that the box reports (findings) that an administrator fixes on this page. */
-  readonly fixes: readonly PageFix[];
+  readonly fixes?: readonly PageFix[];
   /** The page has no tab while this service is off. Its address still opens it. */
   readonly service?: ServiceName;
   /** The permission that sets the service up, if it is not `settings.change`. */
   readonly setUpWith?: Permission;
 }
 
-/** A tab under an entry of the main menu. It opens its first page, which has buttons for the other pages. */
+/** A tab under an entry of the main menu. */
 export interface MenuTab {
   readonly key: TitleKey | MenuKey;
-  readonly pages: readonly ConsolePage[];
-  /** Set if the first page has its own links to the others, so that the frame adds no buttons for them. */
-  readonly linksItsPages?: true;
+  /** Set if some kinds of place do without this tab. */
+  readonly topic?: TabTopic;
+  /** The tab opens the first. If there are several, the frame offers them below the tabs. */
+  readonly segments: readonly ConsolePage[];
+  /** Further pages, to which the tab's own page has links. */
+  readonly linked?: readonly ConsolePage[];
 }
 
 /**

@@ -13,8 +13,6 @@ interface HeadSlot {
   readonly element: HTMLElement | null;
   /** The name of the menu entry, which all of its tabs show as their title. */
   readonly title?: string | undefined;
-  /** Links to the further pages of the open tab. */
-  readonly links?: ReactNode;
 }
 
 /** Provided by the frame, which keeps its tabs in place while a page loads. */
@@ -46,12 +44,7 @@ export function PageHead({ title, beside, hint, children }: Props) {
         )}
       </h1>
       {beside && <span className={classes.beside}>{beside}</span>}
-      {(children || slot?.links) && (
-        <div className={classes.acts}>
-          {slot?.links}
-          {children}
-        </div>
-      )}
+      {children && <div className={classes.acts}>{children}</div>}
     </div>
   );
   return (

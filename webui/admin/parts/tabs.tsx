@@ -16,9 +16,11 @@ interface TabLinksProps {
   readonly tabs: readonly TabLink[];
   /** The address of the open tab. */
   readonly current: string | undefined;
+  /** Draws the links as a segmented control, for the views of one tab. */
+  readonly areSegments?: boolean;
 }
 
-export function TabLinks({ name, tabs, current }: TabLinksProps) {
+export function TabLinks({ name, tabs, current, areSegments }: TabLinksProps) {
   const row = useRef<HTMLElement>(null);
   // On a phone the later tabs are off-screen, so scroll the row until the open one is in its middle.
   useEffect(() => {
@@ -32,7 +34,7 @@ export function TabLinks({ name, tabs, current }: TabLinksProps) {
     return () => observer.disconnect();
   }, [current]);
   return (
-    <nav ref={row} className={classes.tabs} aria-label={name}>
+    <nav ref={row} className={classes.tabs} aria-label={name} data-segments={areSegments}>
       {tabs.map(({ at, label, count }) => (
         <Link key={at} href={at} className={classes.tab} aria-current={at === current ? "page" : undefined}>
           {label}

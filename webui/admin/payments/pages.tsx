@@ -7,7 +7,7 @@ export const paymentPages: readonly ConsolePage[] = [
     at: "/admin/payments",
     service: "payment",
     title: "admin.page.payments",
-    label: "admin.page.payments",
+    label: "menu.online",
     permissions: ["ledger.verify"],
     help: "online-payments#payments",
     fixes: [
@@ -18,6 +18,9 @@ export const paymentPages: readonly ConsolePage[] = [
     ],
     Page: lazySection(() => import("./payments.tsx").then((file) => file.PaymentsPage)),
   },
+];
+
+export const paymentContractPages: readonly ConsolePage[] = [
   {
     at: "/admin/payments/contracts",
     service: "payment",
@@ -25,7 +28,6 @@ export const paymentPages: readonly ConsolePage[] = [
     label: "menu.contracts",
     permissions: ["settings.change"],
     help: "online-payments#contract",
-    fixes: [],
     Page: lazySection(() => import("./contracts.tsx").then((file) => file.PaymentContractsPage)),
   },
 ];

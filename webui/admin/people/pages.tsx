@@ -23,19 +23,21 @@ export const peoplePages: readonly ConsolePage[] = [
     ],
     Page: lazySection(() => import("./accounts.tsx").then((file) => file.AccountsPage)),
   },
-  ...unitKinds.map(
-    (kind): ConsolePage => ({
-      at: unitListUrl(kind),
-      title: unitListTitle(kind),
-      label: unitListTitle(kind),
-      permissions: ["people.see"],
-      help: "people#units",
-      fixes: [],
-      // biome-ignore lint/correctness/noComponentHookFactories: made once, when the file loads
-      Page: () => <UnitsPage key={kind} kind={kind} />,
-    }),
-  ),
 ];
+
+const unitListPage = (kind: (typeof unitKinds)[number]): ConsolePage => ({
+  at: unitListUrl(kind),
+  title: unitListTitle(kind),
+  permissions: ["people.see"],
+  help: "people#units",
+  // biome-ignore lint/correctness/noComponentHookFactories: made once, when the file loads
+  Page: () => <UnitsPage key={kind} kind={kind} />,
+});
+
+export const unitPages: readonly ConsolePage[] = unitKinds
+  .filter((kind) => kind !== "site")
+  .map(unitListPage);
+export const sitePages: readonly ConsolePage[] = [unitListPage("site")];
 
 export const peopleRecords: readonly RecordPage[] = [
   {

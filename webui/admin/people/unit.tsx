@@ -144,7 +144,7 @@ function UnitTabs({ unit }: Props) {
           isSite &&
             may("printers.see") && {
               key: "printers",
-              label: say("menu.printers"),
+              label: say("admin.page.printers"),
               panel: besideFacts(<SitePrinters unit={unit} />),
             },
           !isSite &&

@@ -10,7 +10,6 @@ export const printRoomPages: readonly ConsolePage[] = [
     label: "menu.orders",
     permissions: ["jobs.see"],
     help: "print-room",
-    fixes: [],
     Page: lazySection(() => import("./orders.tsx").then((file) => file.OrdersPage)),
   },
 ];

@@ -6,10 +6,8 @@ export const printServerPages: readonly ConsolePage[] = [
   {
     at: "/admin/queues/servers",
     title: "admin.page.print-servers",
-    label: "admin.page.print-servers",
     permissions: ["queues.change"],
     help: "print-servers",
-    fixes: [],
     Page: lazySection(() => import("./print-servers.tsx").then((file) => file.PrintServersPage)),
   },
 ];

@@ -7,7 +7,6 @@ export const printerPages: readonly ConsolePage[] = [
   {
     at: "/admin/printers",
     title: "admin.page.printers",
-    label: "admin.page.printers",
     permissions: ["printers.see"],
     help: "printers",
     fixes: [
@@ -35,7 +34,6 @@ export const queuePages: readonly ConsolePage[] = [
   {
     at: "/admin/queues",
     title: "admin.page.queues",
-    label: "admin.page.queues",
     permissions: ["equipment.change"],
     help: "queues",
     fixes: [

@@ -9,7 +9,6 @@ export const privacyPages: readonly ConsolePage[] = [
     label: "menu.privacy",
     permissions: ["settings.change"],
     help: "personal-data#privacy",
-    fixes: [],
     Page: lazySection(() => import("./privacy.tsx").then((file) => file.PrivacyPage)),
   },
 ];

@@ -1,16 +1,12 @@
-// Console pages for reports: a few tabs, and redirects from the former URL of each report.
-import { Redirect, useLocation, useSearchParams } from "wouter";
+// Console pages for reports, closed months and the audit.
 import { lazySection } from "../../shared/lazy-section.tsx";
-import type { ConsolePage, MenuTab, RecordPage } from "../parts/console-page.ts";
+import type { ConsolePage, MenuTab } from "../parts/console-page.ts";
 import {
   basePath,
   isAboutDevices,
   listReportsOf,
-  type ReportName,
   type ReportTab,
-  reportUrl,
   scheduledMailsUrl,
-  tabNames,
 } from "./report-address.ts";
 
 const ReportPage = lazySection(() => import("./report.tsx").then((file) => file.ReportPage));
@@ -24,7 +20,6 @@ export const closedMonthPages: readonly ConsolePage[] = [
     label: "menu.report.budget-statements",
     permissions: ["ledger.see"],
     help: "closed-months",
-    fixes: [],
     Page: lazySection(() => import("./budget-statements.tsx").then((file) => file.BudgetStatementsPage)),
   },
 ];
@@ -35,7 +30,6 @@ const auditPage = (list: "changes" | "sign-ins", Page: ConsolePage["Page"]): Con
   label: `menu.audit.${list}`,
   permissions: ["audit.see"],
   help: `audit#${list}`,
-  fixes: [],
   Page,
 });
 
@@ -45,38 +39,37 @@ const tabPage = (tab: ReportTab): ConsolePage => ({
   label: `menu.report.${tab}`,
   permissions: listReportsOf(tab).some(isAboutDevices) ? ["reports.see", "reports.devices"] : ["reports.see"],
   help: "reports",
-  fixes: [],
   Page: ReportPage,
 });
 
 const scheduledMailsPage: ConsolePage = {
   at: scheduledMailsUrl,
   title: "admin.page.report-mails",
-  label: "admin.page.report-mails",
   permissions: ["local.change"],
   service: "mail",
   help: "reports#mail",
-  fixes: [],
   Page: lazySection(() => import("./mails.tsx").then((file) => file.ScheduledMailsPage)),
 };
 
+const limitChangesPage: ConsolePage = {
+  at: "/admin/limit-changes",
+  title: "admin.page.limit-changes",
+  label: "menu.limit-changes",
+  permissions: ["audit.see"],
+  help: "who-may-what#history",
+  Page: lazySection(() => import("./audit.tsx").then((file) => file.LimitChangesPage)),
+};
+
 export const reportEntries: readonly MenuTab[] = [
-  ...[...tabNames.map(tabPage), scheduledMailsPage].map((page) => ({ key: page.label, pages: [page] })),
-  { key: "menu.audit", pages: [auditPage("changes", ChangesPage), auditPage("sign-ins", SignInsPage)] },
+  {
+    key: "menu.costs",
+    topic: "costs",
+    segments: (["departments", "printers", "people", "activities"] as const).map(tabPage),
+    linked: [scheduledMailsPage],
+  },
+  { key: "menu.report.savings", topic: "paper", segments: [tabPage("savings")] },
+  {
+    key: "menu.audit",
+    segments: [auditPage("changes", ChangesPage), limitChangesPage, auditPage("sign-ins", SignInsPage)],
+  },
 ];
-
-function MovedReport() {
-  const name = useLocation()[0].split("/")[3] as ReportName;
-  const [search] = useSearchParams();
-  return <Redirect to={reportUrl(name, Object.fromEntries(search))} replace />;
-}
-
-/** `/admin/reports/NAME` leads to that report on its tab, with the same period and filters. */
-export const movedReportPages: readonly RecordPage[] = [...new Set(tabNames.flatMap(listReportsOf))]
-  .filter((name) => !tabNames.some((tab) => tab === name))
-  .map((name) => ({
-    at: `${basePath}${name}`,
-    permissions: [isAboutDevices(name) ? "reports.devices" : "reports.see"],
-    help: "reports",
-    Page: MovedReport,
-  }));

@@ -8,7 +8,6 @@ export const scanPages: readonly ConsolePage[] = [
     service: "scans",
     setUpWith: "queues.change",
     title: "admin.page.scans",
-    label: "admin.page.scans",
     permissions: ["queues.change"],
     help: "scans",
     fixes: [{ codes: ["scans-unclaimed"], label: "admin.fix.scans" }],

@@ -6,7 +6,6 @@ export const establishmentPages: readonly ConsolePage[] = [
   {
     at: "/admin/establishment",
     title: "admin.page.establishment",
-    label: "admin.page.establishment",
     permissions: ["settings.change"],
     help: "settings#establishment",
     fixes: [{ codes: ["proxy-links"], label: "admin.fix.public-address" }],

@@ -21,7 +21,6 @@ export const signInPages: readonly ConsolePage[] = [
   {
     at: "/admin/library",
     title: "admin.page.library",
-    label: "admin.page.library",
     permissions: ["settings.change"],
     help: "sign-in#library",
     fixes: [{ codes: ["library-away"], label: "admin.fix.library" }],
@@ -33,7 +32,6 @@ export const signInPages: readonly ConsolePage[] = [
     label: "menu.locks",
     permissions: ["people.change"],
     help: "people#locks",
-    fixes: [],
     Page: lazySection(() => import("./locks.tsx").then((file) => file.LocksPage)),
   },
 ];

@@ -13,7 +13,6 @@ export const terminalPages: readonly ConsolePage[] = [
   {
     at: "/admin/terminals",
     title: "admin.page.terminals",
-    label: "admin.page.terminals",
     permissions: ["equipment.change"],
     help: "terminals",
     fixes: [

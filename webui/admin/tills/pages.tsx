@@ -6,7 +6,6 @@ export const tillPages: readonly ConsolePage[] = [
   {
     at: "/admin/cash-desk",
     title: "admin.page.cash-desk",
-    label: "admin.page.cash-desk",
     permissions: ["money.add"],
     help: "cash-desk",
     fixes: [{ codes: ["coins-unclaimed"], label: "admin.fix.coins" }],
@@ -15,10 +14,8 @@ export const tillPages: readonly ConsolePage[] = [
   {
     at: "/admin/cash-desk/closings",
     title: "admin.page.closings",
-    label: "admin.page.closings",
     permissions: ["tills.see"],
     help: "cash-desk#closings",
-    fixes: [],
     Page: lazySection(() => import("./closings.tsx").then((file) => file.ClosingsPage)),
   },
 ];

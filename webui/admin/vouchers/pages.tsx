@@ -6,12 +6,10 @@ export const voucherPages: readonly ConsolePage[] = [
   {
     at: "/admin/vouchers",
     title: "admin.page.vouchers",
-    label: "admin.page.vouchers",
     permissions: ["local.change"],
     setUpWith: "local.change",
     service: "vouchers",
     help: "vouchers",
-    fixes: [],
     Page: lazySection(() => import("./vouchers.tsx").then((file) => file.VouchersPage)),
   },
 ];

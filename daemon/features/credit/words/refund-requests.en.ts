@@ -22,7 +22,7 @@ export const refundRequests = {
   "pay.refund.asked": { one: "Refund requested for {n} page.", other: "Refund requested for {n} pages." },
   "pay.refund.given": "{refund}: {reason}",
   "pay.refund.refused": "No refund: {reason}",
-  "menu.refunds": "Refunds",
+  "menu.refunds": "To refund",
   "admin.page.refunds": "Refund requests",
   "refunds.hint": "People ask for these on their page.",
   "refunds.none": "No refund to decide.",

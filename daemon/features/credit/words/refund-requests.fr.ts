@@ -28,7 +28,7 @@ export const refundRequests: Translation<typeof english> = {
   },
   "pay.refund.given": "{refund} : {reason}",
   "pay.refund.refused": "Pas de remboursement : {reason}",
-  "menu.refunds": "Remboursements",
+  "menu.refunds": "À rembourser",
   "admin.page.refunds": "Demandes de remboursement",
   "refunds.hint": "Ces demandes viennent du portail.",
   "refunds.none": "Aucun remboursement à décider.",

@@ -60,7 +60,7 @@ export const serviceRoutes = defineRoutes("settings", {
     answer: z.object({
       names: z.array(z.enum(serviceNames)),
       /** The tabs that this kind of place does without. Absent until a kind is chosen. */
-      hiddenTabs: z.array(z.enum(tabTopics)).exactOptional(),
+      hiddenTabs: z.array(z.enum(tabTopics)),
     }),
   },
   "POST /api/v1/services/{name}/test": {

@@ -39,10 +39,9 @@ const isInUse: Readonly<Record<TabTopic, (context: DiagnosisContext) => boolean>
   paper: () => false,
 };
 
-/** Undefined at a place that has never chosen a kind, where only the services that are off have no tab. */
-export function listHiddenTabs(context: DiagnosisContext): TabTopic[] | undefined {
-  const { kind, tabs = [] } = context.accounting.query({ name: "establishment" }) ?? {};
-  if (kind === undefined) return undefined;
+/** A place that has never chosen a kind is a school. */
+export function listHiddenTabs(context: DiagnosisContext): TabTopic[] {
+  const { kind = "school", tabs = [] } = context.accounting.query({ name: "establishment" }) ?? {};
   const shown = new Set([...placePresets[kind].tabs, ...tabs]);
   return tabTopics.filter((topic) => !shown.has(topic) && !isInUse[topic](context));
 }

@@ -3,7 +3,7 @@
 export const audit = {
   "admin.page.audit-changes": "Who changed what",
   "admin.page.audit-sign-ins": "Who tried to get in",
-  "menu.audit": "Who changed what",
+  "menu.audit": "Who did what",
   "menu.audit.changes": "Changes",
   "menu.audit.sign-ins": "Sign-ins and refusals",
   "audit.changes.hint": "Changes made on all boxes, newest first.",

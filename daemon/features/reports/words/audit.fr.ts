@@ -5,7 +5,7 @@ import type { audit as english } from "./audit.en.ts";
 export const audit: Translation<typeof english> = {
   "admin.page.audit-changes": "Qui a modifié quoi",
   "admin.page.audit-sign-ins": "Qui a essayé d'entrer",
-  "menu.audit": "Qui a modifié quoi",
+  "menu.audit": "Qui a fait quoi",
   "menu.audit.changes": "Modifications",
   "menu.audit.sign-ins": "Connexions et refus",
   "audit.changes.hint": "Les modifications de tous les boîtiers, de la plus récente à la plus ancienne.",

@@ -1,0 +1,18 @@
+// The addresses that earlier releases had, and where each leads now. Bookmarks and mails still hold them.
+import { basePath, listReportsOf, reportUrl, tabNames } from "./reports/report-address.ts";
+
+/** The new address, or a function that works it out from the old query. */
+type NewAddress = string | ((query: URLSearchParams) => string);
+
+const movedPages: Readonly<Record<string, NewAddress>> = {
+  ...Object.fromEntries(tabNames.flatMap(listReportsOf).map((name) => [basePath + name, reportUrl(name)])),
+};
+
+/** Returns undefined for a page that has not moved. A fixed new address is given the old query. */
+export function findNewAddress(path: string, query: URLSearchParams): string | undefined {
+  const moved = movedPages[path];
+  if (typeof moved !== "string") return moved?.(query);
+  const url = new URL(moved, "http://box");
+  for (const [name, value] of query) if (!url.searchParams.has(name)) url.searchParams.set(name, value);
+  return url.pathname === path ? undefined : url.pathname + url.search + url.hash;
+}
