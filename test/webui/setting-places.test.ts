@@ -47,7 +47,8 @@ test("every settings link and search keyword leads to an existing page and setti
       address,
     );
     const setting = searchParams.get("setting");
-    if (setting) assert.ok(settingGroups[searchParams.get("group") ?? ""]?.names.includes(setting), address);
+    if (setting)
+      assert.ok(settingGroups[searchParams.get("settings") ?? ""]?.names.includes(setting), address);
   }
 });
 
@@ -147,9 +148,9 @@ const firstResults: Readonly<Record<string, string>> = {
   "cash-desk": "espèces, caisse, cash, reçu, chèque, receipt",
   copiers: "photocopies",
   system: "mises à jour, updates",
-  "settings/advanced?group=guests": "invités, visitors",
-  "settings/advanced?group=sign-in&setting=people.secondFactor": "double authentification, 2FA",
-  "settings/advanced?group=documents&setting=spool.holdHours": "duree de garde, spool.holdHours",
+  "settings?settings=guests": "invités, visitors",
+  "sign-in?settings=sign-in&setting=people.secondFactor": "double authentification, 2FA",
+  "privacy?settings=documents&setting=spool.holdHours": "duree de garde, spool.holdHours",
 };
 
 test("everyday search words rank the right page, setting or action first, in both languages", () => {

@@ -33,7 +33,7 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { statusQuery } from "../parts/queries.ts";
 import { Section } from "../parts/section.tsx";
-import { SettingList } from "../parts/setting-list.tsx";
+import { SettingGroupLink } from "../parts/setting-link.tsx";
 import { boxUrl } from "../parts/urls.ts";
 import { BoxFacts } from "../diagnosis/box-facts.tsx";
 import { DeviceTable } from "../diagnosis/devices.tsx";
@@ -198,7 +198,9 @@ function BoxDetails({ box, status }: Known) {
         {status && (
           <Allowed to="settings.change">
             <Section title={say("admin.page.settings")}>
-              <SettingList names={["box.name"]} />
+              <SettingGroupLink group="general" label={say("settings.rename-box")} />
+              <SettingGroupLink group="cluster" />
+              <SettingGroupLink group="updates" />
             </Section>
             <UpdateSection />
             <DiskEncryption />

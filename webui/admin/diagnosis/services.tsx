@@ -13,7 +13,6 @@ import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { settingsQuery, slowPollMs } from "../parts/queries.ts";
 import { RestartOffer } from "../parts/restart.tsx";
-import { findSettingGroup } from "../parts/setting-groups.ts";
 import { settingUrl } from "../parts/urls.ts";
 import { ServiceCard, servicePlaces } from "./service-card.tsx";
 import classes from "./services.module.css";
@@ -27,9 +26,7 @@ import { topicUrls } from "../parts/tab-topics.ts";
  */
 export function ServicesPage() {
   const filter = useSearchParams()[0].get("q");
-  if (filter === null) return <Services />;
-  const matches = `/admin/settings/advanced?${new URLSearchParams({ q: filter })}`;
-  return <Redirect to={findSettingGroup(filter) ? settingUrl(filter) : matches} replace />;
+  return filter === null ? <Services /> : <Redirect to={settingUrl(filter)} replace />;
 }
 
 const testService = (name: ServiceName) => callApi("POST /api/v1/services/{name}/test", { params: { name } });

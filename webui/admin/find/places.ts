@@ -92,8 +92,8 @@ export function findPlaces(text: string, language: Language, reachable: Reachabl
       const names = [place.name, ...words.split(", ")];
       // To break ties, a match counts slightly less the later it comes in a place's list of names.
       const best = Math.max(...names.map((name, n) => scoreName(typed, name) - n / 1000));
-      // A page or an action ranks above an advanced setting that matches equally well.
-      return { place, score: place.at.includes("?group=") ? best - 0.5 : best };
+      // A page or an action ranks above a setting that matches equally well.
+      return { place, score: place.at.includes("?settings=") ? best - 0.5 : best };
     })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)

@@ -1,8 +1,7 @@
 // Mail page: whether mail leaves and the mailbox for documents is read, and the connection to Microsoft or Google.
-import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { MailStateView } from "../../../daemon/features/notifications/routes/mail.ts";
 import type { OAuthSetupView } from "../../../daemon/features/notifications/routes/mail-oauth.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
@@ -17,9 +16,9 @@ import { Section } from "../parts/section.tsx";
 import { OAuthForm } from "./mail-oauth-form.tsx";
 import { MailTrial } from "./mail-trial.tsx";
 import { mailQuery } from "./queries.ts";
-import { MailServerForm } from "./mail-server-form.tsx";
-import type { SettingGroupName } from "../parts/setting-groups.ts";
-import { settingGroupUrl } from "../parts/urls.ts";
+import { SettingGroup } from "../parts/setting-group.tsx";
+import { SettingGroupLink } from "../parts/setting-link.tsx";
+import { useAddressParams } from "../../shared/address.ts";
 
 const providers = ["microsoft", "google"] as const;
 const providerNames = { microsoft: "source.cloud.entra", google: "source.cloud.google" } as const;
@@ -41,6 +40,7 @@ export function MailPage() {
           )}
           <Sending servers={mail.servers} mails={mail.mails} queue={mail.queue} />
           <Reading mailbox={mail.mailbox} oauth={mail.oauth} />
+          <SettingGroup group="messages" />
         </Stack>
       ) : (
         <Skeleton h={320} />
@@ -50,30 +50,26 @@ export function MailPage() {
   );
 }
 
-/** Drawers with the forms for Microsoft, Google and the site's own server. The URL says which one is open. */
+/** Drawers with the forms for Microsoft and Google. The URL says which one is open. */
 export function MailDrawers({ mail }: { readonly mail: MailStateView | undefined }) {
   const { say } = useWords();
   const aside = useAside();
   const open = providers.find((provider) => provider === aside.open);
   return (
-    <>
-      <Aside
-        title={open ? say(providerNames[open]) : ""}
-        opened={open !== undefined}
-        close={aside.close}
-        size={680}
-      >
-        {open && mail && <OAuthForm provider={open} saved={mail.oauth} done={aside.close} />}
-      </Aside>
-      <Aside title={say("settings.group.mail")} opened={aside.open === "server"} close={aside.close}>
-        <MailServerForm close={aside.close} />
-      </Aside>
-    </>
+    <Aside
+      title={open ? say(providerNames[open]) : ""}
+      opened={open !== undefined}
+      close={aside.close}
+      size={680}
+    >
+      {open && mail && <OAuthForm provider={open} saved={mail.oauth} done={aside.close} />}
+    </Aside>
   );
 }
 
 export function MailOffer({ connect }: { readonly connect: (provider: string) => void }) {
   const { say } = useWords();
+  const { put } = useAddressParams();
   return (
     <Section title={say("mail.oauth.title")}>
       <Text c="dimmed">{say("mail.oauth.hint")}</Text>
@@ -83,7 +79,7 @@ export function MailOffer({ connect }: { readonly connect: (provider: string) =>
             {say(`mail.oauth.connect.${provider}`)}
           </Button>
         ))}
-        <Button variant="default" onClick={() => connect("server")}>
+        <Button variant="default" onClick={() => put({ settings: "mail" })}>
           {say("mail.other-server")}
         </Button>
       </Group>
@@ -141,14 +137,7 @@ function State({ account }: { readonly account: { readonly works?: boolean } | u
   );
 }
 
-function SettingsLink({ group }: { readonly group: SettingGroupName }) {
-  const { say } = useWords();
-  return (
-    <Anchor component={Link} href={settingGroupUrl(group)} size="sm" w="fit-content">
-      {say("settings.of-group", { group: say(`settings.group.${group}`) })}
-    </Anchor>
-  );
-}
+const serverGroups = { 1: "mail", 2: "mail-second", 3: "mail-third" } as const;
 
 function Sending({ servers, mails, queue }: Pick<MailStateView, "queue" | "servers" | "mails">) {
   const { say } = useWords();
@@ -157,6 +146,7 @@ function Sending({ servers, mails, queue }: Pick<MailStateView, "queue" | "serve
     servers.find(({ works }) => works) ?? servers.find(({ works }) => works !== false) ?? servers[0];
   // A pause whose end can be foreseen is a limit, and nothing to repair.
   const isLimited = queue.pausedUntil !== undefined && queue.doneAt !== undefined;
+  const free = ([1, 2, 3] as const).find((each) => !servers.some(({ number }) => number === each));
   const state = isLimited ? (
     <StatusBadge tone="unknown">{say("mail.server.paused")}</StatusBadge>
   ) : (
@@ -168,14 +158,14 @@ function Sending({ servers, mails, queue }: Pick<MailStateView, "queue" | "serve
       {mails.length > 0 && servers[0]?.number !== 1 && <MailTrial server={1} />}
       {servers.map(({ number, server }) => (
         <Stack key={number} gap="xs">
-          <Text style={{ overflowWrap: "anywhere" }}>{server}</Text>
+          <Group>
+            <Text style={{ overflowWrap: "anywhere" }}>{server}</Text>
+            <SettingGroupLink group={serverGroups[number]} label={say("service.change")} />
+          </Group>
           <MailTrial server={number} />
         </Stack>
       ))}
-      <Group>
-        <SettingsLink group="mail" />
-        <SettingsLink group="mail-second" />
-      </Group>
+      {free && <SettingGroupLink group={serverGroups[free]} label={say("settings.add-mail-server")} />}
     </Section>
   );
 }
@@ -209,7 +199,7 @@ function Reading({
         </>
       )}
       {oauth?.mailbox && <TrustSwitch oauth={oauth} />}
-      <SettingsLink group="mail-to-print" />
+      <SettingGroupLink group="mail-to-print" />
     </Section>
   );
 }

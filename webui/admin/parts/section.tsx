@@ -17,9 +17,13 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** The browser follows a URL's fragment only to an element that is there when the page loads. */
+/**
+ * Scrolls to the section that the URL names, by its fragment or as a group of settings. The browser follows a
+ * fragment only to an element that is there when the page loads.
+ */
 function revealIfLinked(section: HTMLElement | null): void {
-  if (section?.id && location.hash === `#${section.id}`) section.scrollIntoView({ block: "center" });
+  const linked = new URLSearchParams(location.search).get("settings") ?? location.hash.slice(1);
+  if (section?.id && section.id === linked) section.scrollIntoView({ block: "center" });
 }
 
 export function Section({ title, id, beside, aside, isBare, children }: Props) {

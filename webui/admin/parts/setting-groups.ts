@@ -1,79 +1,136 @@
-// Gives every setting its place in the console: one titled group, which may belong to a service.
-import type { ServiceName } from "../../../daemon/features/diagnosis/routes/services.ts";
+// Gives every setting its one place in the console. Links, old addresses and the search all follow this table.
+import type { Key } from "../../../daemon/words/index.ts";
 
 interface SettingGroup {
-  readonly service?: ServiceName;
+  /** The page on which the group stands. */
+  readonly at: string;
   readonly names: readonly string[];
+  /**
+   * Set if the page shows the settings itself, with `SettingGroup` or a form of its own. Any other group opens
+   * in a drawer over its page, which only links to it with `SettingGroupLink` or `settingGroupUrl`.
+   */
+  readonly isOnPage?: true;
+  /** Set if the settings depend on each other, so that one form saves them together. */
+  readonly isOneForm?: true;
+  readonly hint?: Key;
 }
+
+/** The only page that shows keys, file names and YAML. */
+export const advancedUrl = "/admin/settings/advanced";
+const establishment = "/admin/establishment";
+const services = "/admin/settings";
+const mail = "/admin/mail";
 
 const under = (section: string, names: string): string[] =>
   names.split(" ").map((name) => `${section}.${name}`);
-const mailServer = "server port encryption signIn user password sender";
+const mailServer = (section: string): SettingGroup => ({
+  at: mail,
+  isOneForm: true,
+  names: under(section, "server sender port encryption user password signIn"),
+});
 
 const groups = {
-  general: { names: ["box.name", "language", "timeZone", "currency", "receipts.issuer"] },
-  documents: {
-    names: under(
-      "spool",
-      "holdHours keepPrintedHours maxDocumentBytes markSentTwice maxJobsPerPerson maxBytesPerPerson maxJobs maxBytes keepFreeBytes secondCopyOn",
-    ),
+  general: { at: establishment, isOnPage: true, names: ["box.name", "names", "receipts.issuer"] },
+  locale: { at: establishment, isOnPage: true, names: ["language", "timeZone", "currency"] },
+
+  snmp: {
+    at: "/admin/printers",
+    names: under("snmp", "community networks port user authentication password encryption"),
   },
-  messages: { names: under("messages", "printed refunded expired refused creditLow lowCreditHundredths") },
-  printing: { names: ["people.printFromAnywhere", "clouds.nextcloud", "printers.ports"] },
-  paper: { names: under("paper", "sheetsPerTree source") },
-  snmp: { names: under("snmp", "community networks port user authentication password encryption") },
-  devices: { names: ["terminals", ...under("devices", "cctalkPin simulated cards")] },
-  inspection: { names: under("inspect", "engine dpi colorThreshold colorPixels workers timeoutMs") },
-  cluster: { names: under("cluster", "address listen standIn etcdPeers etcdAddress etcdClient") },
-  "cut-off": {
-    names: under("cutOff", "overdraftEachHundredths overdraftAllHundredths unlimitedEachHundredths"),
-  },
-  log: { names: under("log", "syslog level") },
-  mail: { service: "mail", names: under("mail", `${mailServer} anomalies`) },
+  devices: { at: "/admin/printers", names: under("devices", "cctalkPin simulated") },
+  cluster: { at: "/admin/boxes", names: under("cluster", "address listen standIn") },
+
+  paper: { at: "/admin/reports/savings", names: under("paper", "sheetsPerTree source") },
+  documents: { at: "/admin/privacy", isOnPage: true, names: under("spool", "holdHours keepPrintedHours") },
+
+  mail: mailServer("mail"),
+  "mail-second": mailServer("mail.second"),
+  "mail-third": mailServer("mail.third"),
   "mail-oauth": {
-    service: "mail",
+    at: mail,
+    isOnPage: true,
     names: under("mail.oauth", "provider tenant clientId secret secretEndsOn"),
   },
-  "mail-second": { service: "mail", names: under("mail.second", mailServer) },
-  "mail-third": { service: "mail", names: under("mail.third", mailServer) },
+  messages: {
+    at: mail,
+    isOnPage: true,
+    names: [
+      "mail.anomalies",
+      ...under("messages", "printed refunded expired refused creditLow lowCreditHundredths"),
+    ],
+  },
   "sign-in": {
-    service: "sign-in",
+    at: "/admin/sign-in",
+    isOnPage: true,
     names: [
       ...under("people", "secondFactor secondFactorForHeads recoveryByStick domains strictSenders"),
       ...under("registration", "open domains group"),
     ],
   },
+  authority: { at: "/admin/network", isOnPage: true, names: ["network.authority"] },
   library: {
-    service: "library",
+    at: services,
+    isOneForm: true,
+    hint: "patrons.hint",
     names: under(
       "library",
       "url institution user password stopLost stopExpired stopBarred stopOverdue stopOwing graceHours",
     ),
   },
-  network: {
-    service: "network",
-    names: [
-      "names",
-      ...under(
-        "network",
-        "domains proxy proxyUser proxyPassword withoutProxy reverseProxies authority securityContact directory",
-      ),
-    ],
-  },
-  ports: {
-    service: "network",
-    names: under("listen", "https http plainPages ipp ipps plainIpp lpd raw ldaps ldap announce"),
-  },
   "mail-to-print": {
-    service: "mail-to-print",
+    at: services,
     names: under(
       "mailToPrint",
       "address server port encryption signIn user password visitors listen listenTls onlyEncrypted trustedService trustedRelays",
     ),
   },
-  guests: { service: "guests", names: under("visits", "open keepHours queue group offered") },
-  scans: { service: "scans", names: under("scans", "strictOwners keepDays maxBytes ftp ftpDataPort") },
-  updates: { service: "updates", names: under("updates", "server trialMinutes directory") },
+  guests: { at: services, names: under("visits", "open keepHours queue group offered") },
+  scans: { at: services, names: under("scans", "strictOwners keepDays maxBytes ftp ftpDataPort") },
+  updates: { at: services, names: under("updates", "server trialMinutes") },
+  printing: {
+    at: services,
+    names: ["people.printFromAnywhere", "spool.markSentTwice", "clouds.nextcloud", "printers.ports"],
+  },
+
+  ports: {
+    at: advancedUrl,
+    names: under("listen", "https http plainPages ipp ipps plainIpp lpd raw ldaps ldap announce"),
+  },
+  proxy: {
+    at: advancedUrl,
+    isOneForm: true,
+    hint: "network.proxy.hint",
+    names: under("network", "proxy proxyUser proxyPassword withoutProxy"),
+  },
+  network: { at: advancedUrl, names: under("network", "reverseProxies domains securityContact") },
+  sizes: {
+    at: advancedUrl,
+    names: under(
+      "spool",
+      "maxDocumentBytes maxJobsPerPerson maxBytesPerPerson maxJobs maxBytes keepFreeBytes",
+    ),
+  },
+  inspection: {
+    at: advancedUrl,
+    names: under("inspect", "engine dpi colorThreshold colorPixels workers timeoutMs"),
+  },
+  "cut-off": {
+    at: advancedUrl,
+    names: [
+      ...under("cutOff", "overdraftEachHundredths overdraftAllHundredths unlimitedEachHundredths"),
+      "spool.secondCopyOn",
+    ],
+  },
+  log: { at: advancedUrl, names: under("log", "syslog level") },
+  "device-lists": { at: advancedUrl, names: ["terminals", "devices.cards"] },
+  system: {
+    at: advancedUrl,
+    names: [
+      "network.directory",
+      "updates.directory",
+      ...under("cluster", "etcdPeers etcdAddress etcdClient"),
+    ],
+  },
 } satisfies Record<string, SettingGroup>;
 
 export type SettingGroupName = keyof typeof groups;

@@ -1,11 +1,15 @@
 // Renders the right input for a setting's type. Every value is edited as text, in the form that the API
 // accepts.
+import { Anchor } from "@mantine/core";
 import type { ReactNode } from "react";
+import { Link, useLocation } from "wouter";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { type Bound, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
-import classes from "./setting-list.module.css";
+import classes from "./setting-group.module.css";
+import { advancedUrl } from "./setting-groups.ts";
+import { settingSearchUrl } from "./urls.ts";
 import { TextareaField } from "./textarea-field.tsx";
 
 interface Props extends Bound<string> {
@@ -17,10 +21,17 @@ interface Props extends Bound<string> {
 export const isFixedSetting = ({ source }: SettingView): boolean =>
   source === "file" || source === "flag" || source === "cluster";
 
-/** Says where a setting that the console cannot change is changed instead. */
-export function FixedNote({ setting: { source, where = "" } }: { readonly setting: SettingView }) {
+/** Says where a setting that the console cannot change is changed instead. Only "Advanced" names the file. */
+export function FixedNote({ setting: { name, source, where = "" } }: { readonly setting: SettingView }) {
   const { say } = useWords();
+  const [path] = useLocation();
   if (source === "cluster") return say("settings.fixed.cluster");
+  if (path !== advancedUrl)
+    return (
+      <Anchor component={Link} href={settingSearchUrl(name)} inherit underline="always">
+        {say("settings.fixed.elsewhere")}
+      </Anchor>
+    );
   return say(source === "file" ? "settings.fixed" : "settings.fixed.flag", { where });
 }
 
@@ -49,6 +60,8 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
     error,
     disabled,
     autoFocus,
+    // A drawer that opens gives the focus to this field.
+    "data-autofocus": autoFocus || undefined,
     classNames: { input: classes.input, error: classes.error },
   };
   if (kind === "yes")
@@ -62,7 +75,7 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
       />
     );
   const text = { ...typed, placeholder: secret ? "" : toFieldExample(example, language), spellCheck: false };
-  if (kind === "list" || setting.name === "network.authority")
+  if (kind === "list")
     return (
       <TextareaField
         {...text}

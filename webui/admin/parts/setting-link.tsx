@@ -1,10 +1,32 @@
-// Link from a message to the setting that it speaks of.
+// Links to a group of settings, and from a message to the setting that it speaks of.
 import { Anchor } from "@mantine/core";
-import { Link, useLocation } from "wouter";
+import { Link, useLocation, useSearchParams } from "wouter";
 import type { Problem } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "./permissions.tsx";
+import { type SettingGroupName, settingGroups } from "./setting-groups.ts";
 import { findRefusalLink, findSettingLink } from "./setting-links.ts";
+
+interface GroupLinkProps {
+  readonly group: SettingGroupName;
+  /** Replaces the group's title. */
+  readonly label?: string;
+}
+
+/** Opens a group of settings, for those who may change them. On the group's own page, the filters stay. */
+export function SettingGroupLink({ group, label }: GroupLinkProps) {
+  const { say } = useWords();
+  const [path] = useLocation();
+  const [search] = useSearchParams();
+  const { at } = settingGroups[group];
+  const query = new URLSearchParams({ ...(at === path && Object.fromEntries(search)), settings: group });
+  if (!usePermissions()("settings.change")) return null;
+  return (
+    <Anchor component={Link} href={`${at}?${query}`} size="sm" fw={500} w="fit-content">
+      {label ?? say(`settings.group.${group}`)}
+    </Anchor>
+  );
+}
 
 /** Renders nothing for a reader who may not change settings, or who is on that page already. */
 function LinkTo({ at }: { readonly at: string | undefined }) {

@@ -1,5 +1,6 @@
 // Maps each finding, refusal or hint that mentions a setting to the URL where that setting is changed.
 import type { Key } from "../../../daemon/words/index.ts";
+import { settingGroupNames } from "./setting-groups.ts";
 import { settingGroupUrl, settingUrl } from "./urls.ts";
 
 const mail = "/admin/mail";
@@ -50,3 +51,12 @@ export const findRefusalLink = (code: string, facts: Readonly<Record<string, unk
     `detail.${facts["detail"]}`,
     `refused.${code}${facts["settings"] === undefined ? "" : ".simulated"}`,
   );
+
+/** Returns the new address for an old one of "Advanced", which had `group`, `setting` and `box` in its query. */
+export function findMovedSetting(query: URLSearchParams): string | undefined {
+  const { settings, group, setting, box } = Object.fromEntries(query);
+  if (settings) return undefined;
+  const known = settingGroupNames.find((each) => each === group);
+  const url = setting ? settingUrl(setting) : known && settingGroupUrl(known);
+  return url && box ? `${url}&of=${encodeURIComponent(box)}` : url;
+}

@@ -2,6 +2,7 @@
 import { Button, Group, Text } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
 import { useRef } from "react";
+import { useSearchParams } from "wouter";
 import type { SettingsView, SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi, Problem } from "../../shared/api.ts";
@@ -43,7 +44,8 @@ export function SettingsForm({ view, box, names, close }: Props) {
   const shown = [...new Set([...names, ...Object.keys(edits), ...errors.keys()])].flatMap(
     (name) => view.settings.find((setting) => setting.name === name) ?? [],
   );
-  const [first] = shown;
+  const [search] = useSearchParams();
+  const first = shown.find(({ name }) => name === search.get("setting")) ?? shown[0];
   const isConflict = error instanceof Problem && error.code === "settings-changed";
   return (
     <Form

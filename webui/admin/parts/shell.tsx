@@ -14,6 +14,7 @@ import { useSignOut } from "../../shared/session.tsx";
 import { type Language, languages, useWords } from "../../shared/words.tsx";
 import { Aside } from "./drawer.tsx";
 import { OwnAccountButton } from "./own-account.tsx";
+import { SettingsDrawer } from "./settings-drawer.tsx";
 import classes from "./shell.module.css";
 
 interface Props {
@@ -59,6 +60,7 @@ export function Shell({ menu, search, help, children }: Props) {
         {menuAndFoot}
       </Aside>
       <main className={classes.sheet}>{children}</main>
+      <SettingsDrawer />
     </div>
   );
 }

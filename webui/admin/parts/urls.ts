@@ -1,5 +1,5 @@
 // Builds the URLs of individual users, printers, jobs and other items in the admin console.
-import { findSettingGroup, type SettingGroupName } from "./setting-groups.ts";
+import { advancedUrl, findSettingGroup, type SettingGroupName, settingGroups } from "./setting-groups.ts";
 
 export const accountUrl = (login: string): string => `/admin/accounts/${encodeURIComponent(login)}`;
 export const printerUrl = (name: string): string => `/admin/printers/${encodeURIComponent(name)}`;
@@ -22,10 +22,14 @@ export const mailUrl = (subject: string, body: string): string =>
     "%20",
   );
 export const leaseUrl = (device: string): string => `/admin/leases/${device}`;
-export const settingGroupUrl = (group: SettingGroupName): string => `/admin/settings/advanced?group=${group}`;
-/** Returns the URL that opens a setting for editing, with the focus in its field. */
-export const settingUrl = (name: string): string =>
-  `${settingGroupUrl(findSettingGroup(name) ?? "general")}&setting=${encodeURIComponent(name)}`;
+export const settingGroupUrl = (group: SettingGroupName): string =>
+  `${settingGroups[group].at}?settings=${group}`;
+export const settingSearchUrl = (q: string): string => `${advancedUrl}?${new URLSearchParams({ q })}`;
+/** Returns the URL that opens a setting for editing. Any other text is searched for among the settings. */
+export function settingUrl(name: string): string {
+  const group = findSettingGroup(name);
+  return group ? `${settingGroupUrl(group)}&setting=${name}` : settingSearchUrl(name);
+}
 export const boxUrl = (name: string): string => `/admin/boxes/${encodeURIComponent(name)}`;
 /** This URL redirects to the page of the box that the browser is connected to, whatever its name is. */
 export const thisBoxUrl = "/admin/system";

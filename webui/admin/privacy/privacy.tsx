@@ -13,6 +13,7 @@ import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
+import { SettingGroup } from "../parts/setting-group.tsx";
 
 const kinds = ["titles", "history", "log", "money", "backups"] as const;
 type Days = Partial<Record<(typeof kinds)[number], number>>;
@@ -34,6 +35,7 @@ export function PrivacyPage() {
       <Stack maw={720}>
         {data ? <RetentionForm kept={data} /> : <Skeleton h={420} />}
         {data && data.clear.rows > 0 && <ClearTextWarning clear={data.clear} />}
+        <SettingGroup group="documents" />
         <ComplianceDocuments />
       </Stack>
     </>

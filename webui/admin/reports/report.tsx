@@ -13,6 +13,7 @@ import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { SettingGroupLink } from "../parts/setting-link.tsx";
 import { useIsServiceOn } from "../parts/services-on.ts";
 import { ReportOptions } from "./choices.tsx";
 import { ExportMenu, ReportFiles } from "./files.tsx";
@@ -77,7 +78,15 @@ interface ReportProps {
 function Report({ tab, name, allowed }: ReportProps) {
   const { say } = useWords();
   const [search, setSearch] = useSearchParams();
-  const { report: _report, period: preferred, unit, ...filters } = Object.fromEntries(search);
+  const {
+    report: _report,
+    settings: _group,
+    setting: _setting,
+    of: _box,
+    period: preferred,
+    unit,
+    ...filters
+  } = Object.fromEntries(search);
   const { presets } = usePeriodPresets(undefined, undefined);
   const yearStart = presets.find((each) => each.name === "school-year")?.from ?? "";
   const query: Query = {
@@ -103,6 +112,7 @@ function Report({ tab, name, allowed }: ReportProps) {
   return (
     <>
       <PageHead title={isOverview ? say(`admin.page.report-${tab}`) : say(`report.${name}`)}>
+        {tab === "savings" && <SettingGroupLink group="paper" />}
         <ReportActions tab={tab} name={name} allowed={allowed} query={query} data={data} />
       </PageHead>
       {data && <PrintHeading report={data} />}

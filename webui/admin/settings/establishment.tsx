@@ -15,6 +15,7 @@ import { useWords } from "../../shared/words.tsx";
 import { Aside, AsideButton } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
+import { SettingGroup } from "../parts/setting-group.tsx";
 import { unitListUrl, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 import { Sentence } from "../who-may-what/cards/sentence.tsx";
 import { CalendarCard } from "./calendar-card.tsx";
@@ -45,6 +46,7 @@ export function EstablishmentPage() {
           <PublicAddressCard />
           <NetworksCard />
           <LanguagesCard saved={saved} />
+          <SettingGroup group="general" />
         </Stack>
       </SimpleGrid>
     </>

@@ -1,6 +1,7 @@
 // The card of the establishment's page for its languages, currency and time zone.
 import { Skeleton } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { useSearchParams } from "wouter";
 import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
 import { callApi } from "../../shared/api.ts";
 import { languageNames } from "../../shared/language-names.ts";
@@ -24,6 +25,7 @@ const saveLanguages = (values: LocaleValues): Promise<EstablishmentView> =>
 export function LanguagesCard({ saved }: { readonly saved: EstablishmentView }) {
   const { say } = useWords();
   const { data: place, error } = useQuery(placeQuery);
+  const linked = useSearchParams()[0].get("setting");
   if (!place) return error ? <ProblemNotice error={error} /> : <Skeleton h={140} />;
   const values = toLocaleValues(place, saved.languages);
   const [firstName, ...otherNames] = listLanguages(values).map((each) => languageNames[each]);
@@ -42,14 +44,20 @@ export function LanguagesCard({ saved }: { readonly saved: EstablishmentView }) 
     </FactForm>
   );
   return (
-    <Section title={say("first-run.locale")}>
+    <Section title={say("first-run.locale")} id="locale">
       <Facts>
-        <EditableFact name={say("place.languages.first")} value={firstName} edit={editLanguages} />
+        <EditableFact
+          name={say("place.languages.first")}
+          value={firstName}
+          startsOpen={linked === "language"}
+          edit={editLanguages}
+        />
         <EditableFact name={say("place.languages.others")} value={others} edit={editLanguages} />
         <EditableFact
           name={say("place.region")}
           value={`${place.currency} · ${place.zone}`}
           edit={editRegion}
+          startsOpen={linked === "currency" || linked === "timeZone"}
         />
       </Facts>
     </Section>

@@ -1,7 +1,6 @@
 // Page of single sign-on services, through which users sign in with an account that they have elsewhere.
-import { Button, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { apiQuery } from "../../shared/queries.ts";
@@ -13,10 +12,7 @@ import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { SignInServiceForm } from "./sign-in-service-form.tsx";
 import { TrialResult } from "./trial-result.tsx";
-import { Section } from "../parts/section.tsx";
-import { settingGroups } from "../parts/setting-groups.ts";
-import { SettingList } from "../parts/setting-list.tsx";
-import { Allowed } from "../parts/permissions.tsx";
+import { SettingGroup } from "../parts/setting-group.tsx";
 import { RecoveryCodeSection } from "./recovery-code.tsx";
 
 const servicesQuery = apiQuery("GET /api/v1/sign-in-services", { select: ({ services }) => services });
@@ -31,11 +27,6 @@ export function SignInServicesPage() {
   return (
     <>
       <PageHead title={say("admin.page.sign-in")} hint={say("services.hint")}>
-        <Allowed to="people.change">
-          <Button component={Link} href="/admin/locks" variant="default">
-            {say("menu.locks")}
-          </Button>
-        </Allowed>
         <AddButton onClick={aside.add}>{say("services.add")}</AddButton>
       </PageHead>
       <TrialResult services={services ?? []} />
@@ -48,9 +39,7 @@ export function SignInServicesPage() {
           empty={{ title: say("services.none"), hint: say("services.none.hint") }}
         />
         <RecoveryCodeSection />
-        <Section title={say("settings.group.sign-in")}>
-          <SettingList names={settingGroups["sign-in"].names} />
-        </Section>
+        <SettingGroup group="sign-in" />
       </Stack>
       <Aside title={say("services.add")} opened={aside.adding} close={aside.close} size={600}>
         <SignInServiceForm done={aside.close} added={({ name }) => aside.show(name)} />

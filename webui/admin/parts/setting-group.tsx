@@ -1,58 +1,81 @@
-// Lists settings as text. The URL says which setting is open for editing.
-import { Anchor, Skeleton, Text } from "@mantine/core";
+// Shows one group of settings, on a page or in a drawer. The URL says which setting is open, and of which box.
+import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link, useSearchParams } from "wouter";
+import { Link } from "wouter";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
+import { useAddressParams } from "../../shared/address.ts";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { apiQuery } from "../../shared/queries.ts";
 import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { settingsQuery } from "./queries.ts";
 import { RestartOffer } from "./restart.tsx";
+import { Section } from "./section.tsx";
+import classes from "./setting-group.module.css";
+import { type SettingGroupName, settingGroups } from "./setting-groups.ts";
 import { FixedNote, isFixedSetting } from "./setting-input.tsx";
-import classes from "./setting-list.module.css";
 import { SettingsForm } from "./settings-form.tsx";
 
-/** `box` is the id of another box, whose settings are then shown. */
-export function SettingList({
-  names,
-  box,
-}: {
-  readonly names: readonly string[];
-  readonly box?: string | undefined;
-}) {
-  const [search, setSearch] = useSearchParams();
+export function SettingGroup({ group }: { readonly group: SettingGroupName }) {
+  const { say } = useWords();
+  const { names, isOnPage, isOneForm, hint } = settingGroups[group];
+  const { params, put, bind } = useAddressParams();
+  const own = useQuery(settingsQuery).data;
+  const boxes = own?.boxes ?? [];
+  const box = boxes.find(({ id, here }) => id === params.get("of") && !here)?.id;
   const { data: view, error } = useQuery(
     box ? apiQuery("GET /api/v1/settings", { query: { box } }) : settingsQuery,
   );
-  if (error && !view) return <LoadError error={error} />;
-  if (!view) return <Skeleton h={names.length * 48} />;
+  if (!view) return error ? <LoadError error={error} /> : <Skeleton h={names.length * 48} />;
   const settings = names.flatMap((name) => view.settings.find((setting) => setting.name === name) ?? []);
-  const buildSearch = (name: string): URLSearchParams =>
-    new URLSearchParams({ ...Object.fromEntries(search), setting: name });
-  return (
-    <div>
+  const differsByBox = boxes.length > 1 && settings.some(({ scope }) => scope === "box");
+  const content = (
+    <Stack key={box} gap="sm">
+      {hint && <Hint>{say(hint)}</Hint>}
+      {(differsByBox || box) && (
+        <NativeSelectField
+          label={say("settings.box")}
+          data={boxes.map(({ id, name, here }) => ({ value: here ? "" : id, label: name }))}
+          {...bind("of")}
+        />
+      )}
       {!box && settings.some(({ waits }) => waits) && <RestartOffer />}
-      <ul className={classes.list}>
-        {settings.map((setting) => (
-          <li key={setting.name} data-setting={setting.name}>
-            {search.get("setting") === setting.name ? (
-              <SettingsForm
-                view={view}
-                box={box}
-                names={[setting.name]}
-                close={() => setSearch(buildSearch(""), { replace: true })}
-              />
-            ) : (
-              <SettingRow
-                setting={setting}
-                showsScope={view.boxes.length > 1}
-                editAt={`?${buildSearch(setting.name)}`}
-              />
-            )}
-          </li>
-        ))}
-      </ul>
-    </div>
+      {isOneForm ? (
+        <SettingsForm
+          view={view}
+          box={box}
+          names={names}
+          close={() => put({ settings: "", setting: "", of: "" })}
+        />
+      ) : (
+        <ul className={classes.list}>
+          {settings.map((setting) => (
+            <li key={setting.name} data-setting={setting.name}>
+              {params.get("setting") === setting.name ? (
+                <SettingsForm
+                  view={view}
+                  box={box}
+                  names={[setting.name]}
+                  close={() => put({ setting: "" })}
+                />
+              ) : (
+                <SettingRow
+                  setting={setting}
+                  showsScope={boxes.length > 1}
+                  editAt={`?${new URLSearchParams({ ...Object.fromEntries(params), setting: setting.name })}`}
+                />
+              )}
+            </li>
+          ))}
+        </ul>
+      )}
+    </Stack>
+  );
+  if (!isOnPage) return content;
+  return (
+    <Section title={say(`settings.group.${group}`)} id={group}>
+      {content}
+    </Section>
   );
 }
 
