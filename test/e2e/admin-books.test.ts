@@ -37,7 +37,7 @@ test("ledger verification shows progress, continues after its page closes and ke
   await accessible();
   await openConsolePage(page, "Personnes");
   await page.unroute("**/ledger/verification/progress");
-  await openConsolePage(page, "Argent", "Comptes");
+  await openConsolePage(page, "Argent", "Comptes", "Écritures");
   await verdict.waitFor();
   await picture("admin-verified");
 });

@@ -119,6 +119,7 @@ test("an order number that a user types into a custom job field appears in the c
   await pictures("webhooks");
 
   await moveTo(page, "/admin/jobs/fields");
+  await page.getByRole("button", { name: "Choisir les champs" }).click();
   await page.getByRole("button", { name: "Ajouter un champ" }).click();
   await page.getByLabel("Question").fill("N° de commande");
   assert.equal(await page.getByLabel("Nom dans les fichiers").inputValue(), "n-de-commande");

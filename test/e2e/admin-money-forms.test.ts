@@ -96,7 +96,7 @@ test("a job's refund form books what was typed, and derives the pages or the amo
 
 test("the console can make VAT due on payments, at a decimal rate", { skip, timeout }, async () => {
   const { box } = await shared();
-  const { page, picture } = await consoleOn("/admin/vat");
+  const { page, picture } = await consoleOn("/admin/prices");
   await page.getByRole("radio", { name: say("fr", "vat.with-payment") }).check();
   await page.getByLabel(say("fr", "vat.rate"), { exact: true }).fill("");
   await page.keyboard.type("5,5");

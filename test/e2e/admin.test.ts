@@ -221,11 +221,11 @@ test("held jobs are listed, assigned, released and deleted in the console", {
   assert.equal((await fetchUser(box)).balance, 47_000);
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
 
-  await openConsolePage(page, "Historique");
+  await openConsolePage(page, "Terminés");
   await page.getByRole("link", { name: "Exposé" }).waitFor();
   await picture("admin-ended");
   if (isSweep) await accessible();
-  await openConsolePage(page, "Sans propriétaire");
+  await openConsolePage(page, "À vérifier");
   await page.getByText("titre masqué").waitFor();
   assert.equal(await page.getByText("Secret").count(), 0);
   await picture("admin-unclaimed");
@@ -241,11 +241,10 @@ test("held jobs are listed, assigned, released and deleted in the console", {
   await page.getByRole("dialog").getByText("imprimée", { exact: true }).waitFor();
   assert.equal((await fetchUser(box, "karim")).balance, 47_000, "its cost is its owner's");
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
-  await openConsolePage(page, "À vérifier");
   await page.getByRole("heading", { name: "Impressions à vérifier" }).waitFor();
   if (isSweep) await accessible();
 
-  await openConsolePage(page, "Argent", "Comptes");
+  await openConsolePage(page, "Argent", "Comptes", "Écritures");
   await page.getByRole("button", { name: "Vérifier maintenant" }).click();
   await page.getByText("Comptes en ordre").waitFor();
   await page.getByRole("combobox", { name: "Utilisateur" }).fill("kar");

@@ -142,7 +142,7 @@ test("the console sets up a payment provider, lists its payments and pays out fo
   await accessible();
 
   await box.client.call("DELETE /api/v1/users/{login}", { params: { login: "amelie" }, query: {} });
-  await openConsolePage(page, say("fr", "menu.refunds"), say("fr", "menu.leavers"));
+  await openConsolePage(page, say("fr", "menu.payments"), say("fr", "menu.leavers"));
   await page.getByRole("checkbox", { name: "Amélie" }).check();
   await page.getByLabel(say("fr", "payouts.reference")).fill("Virement 118");
   await picture("leavers");

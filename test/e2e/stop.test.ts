@@ -172,7 +172,7 @@ test("at the console a printing job has its own button to stop it", { skip, time
     once: "release-essay",
   });
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
-  await openConsolePage(page, "Impressions", "En cours");
+  await openConsolePage(page, "Impressions");
   await page.getByRole("link", { name: "Essay" }).click();
   const stop = page.getByRole("button", { name: "Arrêter l'impression" });
   await stop.waitFor();

@@ -101,7 +101,7 @@ export const consoleShots: readonly Shot[] = [
     see: ({ page, say }) => page.getByText(say("unit.month.pages")).waitFor(),
   },
   listShot("console-jobs", "/admin/jobs", "admin.page.jobs", /TP chimie/),
-  listShot("console-unclaimed", "/admin/jobs/unclaimed", "admin.page.unclaimed", /poste-12/),
+  listShot("console-unclaimed", "/admin/jobs/review", "admin.page.review", /poste-12/),
   listShot("console-ended", "/admin/jobs/ended", "admin.page.ended", /pdf/),
   listShot("console-terminals", "/admin/terminals", "admin.page.terminals", "hall"),
   {

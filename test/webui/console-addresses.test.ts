@@ -1,25 +1,76 @@
-// Tests that bookmarks of the first release still open a page of the console.
+// Tests the console's map: its tabs for each kind of place, the search for them, and the addresses of releases.
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { test } from "node:test";
-import { loadConsolePages } from "./console-pages.ts";
+import { placeKinds, placePresets, type TabTopic } from "../../daemon/domain/boxes/place-kind.ts";
+import { say } from "../../daemon/words/index.ts";
+import { loadConsoleModule, loadConsolePages } from "./console-pages.ts";
 
-const folder = join(import.meta.dirname, "../../webui/admin");
 const released =
-  `about accounts api backup boxes certificate first-run here jobs jobs/unclaimed ledger log network prices printers queues settings
-  system terminals vat`.split(/\s+/);
+  `about accounts activities api api/keys api/webhooks approvals audit/changes audit/sign-ins backup
+  boxes budgets cash-desk cash-desk/closings certificate closed-months copiers departments establishment exceptions
+  groups jobs jobs/ended jobs/fields jobs/printing jobs/review jobs/unclaimed leases ledger limit-changes locks log
+  mail network orders payments payments/contracts prices printers privacy queues queues/servers quotas refunds
+  refunds/debts refunds/leavers reports/activities reports/alerts reports/departments reports/mails reports/meters
+  reports/people reports/printers reports/savings reports/transactions reports/users rights rules scans school-year
+  settings settings/advanced sign-in sites sources system terminals vat vouchers who-may-what`.split(/\s+/);
 
-test("every console URL of the first release still opens a page", async () => {
+/** The names that the tabs had in the third release. */
+const formerTabs =
+  `En attente, En cours, Historique, À vérifier, Sans propriétaire, Champs en plus, Imprimantes,
+  Copieurs, Terminaux, Serveurs d'impression, Départements, Activités, Sites, Annuaires, Rentrée, Exceptions, Droits,
+  Quotas, Modifications, Paiements en ligne, Remboursements, TVA, Mois clôturés, Économies, Envois programmés,
+  Qui a modifié quoi, Boîtiers, Vie privée, Accords, API, Journal, À propos`.split(/,\s+/);
+
+interface Moves {
+  findNewAddress(path: string, query: URLSearchParams): string | undefined;
+}
+
+interface Search {
+  findPlaces(text: string, language: string, reachable: object): { readonly at: string }[];
+}
+
+test("every console address of a release opens a page or leads to one", async () => {
   const { pages } = await loadConsolePages();
-  // The setup wizard and the page that confirms a new network address have routes of their own, outside the
-  // menu.
-  const main = await readFile(join(folder, "main.tsx"), "utf8");
-  const isRoute = (path: string): boolean =>
-    pages.some(({ at }) => at === `/admin/${path}`) || new RegExp(`path="/admin/${path}["/]`).test(main);
+  const { findNewAddress } = await loadConsoleModule<Moves>("moved-pages.ts");
+  const isPage = (address = ""): boolean => pages.some(({ at }) => at === address.split(/[?#]/)[0]);
+  const isLost = (path: string): boolean =>
+    !isPage(`/admin/${path}`) && !isPage(findNewAddress(`/admin/${path}`, new URLSearchParams()));
+  assert.deepEqual([...released, "nowhere"].filter(isLost), ["nowhere"]);
+  const query = new URLSearchParams({ open: "12" });
+  assert.equal(findNewAddress("/admin/jobs/unclaimed", query), "/admin/jobs/review?open=12");
+});
+
+test("the console has 27 tabs, of which a new place shows 17 to 19", async () => {
+  const { tabs } = await loadConsolePages();
+  assert.equal(tabs.length, 27);
+  const countShown = (topics: readonly TabTopic[]): number =>
+    tabs.filter(({ topic, segments }) => (topic ? topics.includes(topic) : !segments[0]?.service)).length;
   assert.deepEqual(
-    released.filter((path) => !isRoute(path)),
+    Object.fromEntries(placeKinds.map((kind) => [kind, countShown(placePresets[kind].tabs)])),
+    { school: 18, university: 19, library: 18, office: 18, shop: 17 },
+  );
+});
+
+test("the search finds each tab by its name, and answers to the name of each former tab", async () => {
+  const { tabs, namedPages: pages } = await loadConsolePages();
+  const { findPlaces } = await loadConsoleModule<Search>("find/places.ts");
+  const find = (text: string, language: string): string[] =>
+    findPlaces(text, language, { pages, settings: [], may: () => true }).map(({ at }) => at);
+  for (const language of ["fr", "en"] as const) {
+    const missed = tabs.filter(
+      ({ key, segments }) =>
+        !find(say(language, key), language)
+          .slice(0, 3)
+          .includes(segments[0]?.at ?? ""),
+    );
+    assert.deepEqual(
+      missed.map(({ key }) => key),
+      [],
+      language,
+    );
+  }
+  assert.deepEqual(
+    formerTabs.filter((name) => find(name, "fr").length === 0),
     [],
   );
-  assert.ok(!isRoute("nowhere"));
 });

@@ -1,6 +1,14 @@
 // Loads the console's list of pages into Node. Vite compiles its JSX; styles are left out.
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import type { TabTopic } from "../../daemon/domain/boxes/place-kind.ts";
+import type { Key } from "../../daemon/words/index.ts";
+
+interface Tab {
+  readonly key: Extract<Key, `menu.${string}`>;
+  readonly topic?: TabTopic;
+  readonly segments: readonly { readonly at: string; readonly service?: string }[];
+}
 
 /**
  * The part of `webui/admin/pages.tsx` that tests read. It is declared again here, because that file's types
@@ -9,6 +17,9 @@ import { join } from "node:path";
 interface ConsolePages {
   readonly pages: readonly { readonly at: string; readonly help: string; readonly title: string }[];
   readonly records: ConsolePages["pages"];
+  readonly tabs: readonly Tab[];
+  /** The pages as the search gets them. */
+  readonly namedPages: readonly object[];
   readonly findHelp: (address: string) => string;
   readonly findFix: (code: string, subject: string) => { readonly at: string } | undefined;
 }
@@ -36,8 +47,13 @@ export const loadConsolePages = async (): Promise<ConsolePages> => (loaded ??= a
 
 async function compileConsolePages(): Promise<ConsolePages> {
   const module = await loadConsoleModule<
-    Pick<ConsolePages, "findHelp" | "findFix"> & Record<"consolePages" | "recordPages", ConsolePages["pages"]>
+    Pick<ConsolePages, "findHelp" | "findFix"> &
+      Record<"consolePages" | "recordPages", ConsolePages["pages"]> & {
+        filterMenu(may: () => boolean): Pick<ConsolePages, "tabs">[];
+        listNamedPages(may: () => boolean): object[];
+      }
   >("pages.tsx");
   const { consolePages: pages, recordPages: records, findHelp, findFix } = module;
-  return { pages, records, findHelp, findFix };
+  const tabs = module.filterMenu(() => true).flatMap((head) => head.tabs);
+  return { pages, records, tabs, namedPages: module.listNamedPages(() => true), findHelp, findFix };
 }

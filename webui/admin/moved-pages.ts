@@ -5,6 +5,9 @@ import { basePath, listReportsOf, reportUrl, tabNames } from "./reports/report-a
 type NewAddress = string | ((query: URLSearchParams) => string);
 
 const movedPages: Readonly<Record<string, NewAddress>> = {
+  "/admin/jobs/printing": "/admin/jobs",
+  "/admin/jobs/unclaimed": "/admin/jobs/review",
+  "/admin/jobs/fields": "/admin/rules#fields",
   ...Object.fromEntries(tabNames.flatMap(listReportsOf).map((name) => [basePath + name, reportUrl(name)])),
 };
 

@@ -18,7 +18,7 @@ import { ledgerPages, refundPages } from "./credit/pages.tsx";
 import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
-import { jobFieldPages, jobPages } from "./jobs/pages.tsx";
+import { jobPages } from "./jobs/pages.tsx";
 import { leasePages, leaseRecords } from "./leases/pages.tsx";
 import { budgetPages, budgetRecords, groupPages, limitPages, rulePages } from "./who-may-what/pages.tsx";
 import { networkPages } from "./network/pages.tsx";
@@ -88,7 +88,7 @@ const menu: readonly MenuHead[] = [
     Icon: IconListCheck,
     tabs: [
       { key: "menu.group-cards", topic: "who-may-what", segments: [...groupPages, ...limitPages] },
-      { key: "menu.rules", topic: "rules", segments: rulePages, linked: jobFieldPages },
+      { key: "menu.rules", topic: "rules", segments: rulePages },
     ],
   },
   {
@@ -153,6 +153,22 @@ export const filterMenu = (may: HasPermission): readonly MenuHead[] =>
       tabs: head.tabs.map((tab) => filterTab(tab, may)).filter((tab) => tab.segments.length > 0),
     }))
     .filter((head) => head.tabs.length > 0);
+
+/** Lists the pages that a user may open, each with the names under which the menu leads to it. */
+export const listNamedPages = (may: HasPermission) =>
+  filterMenu(may).flatMap(({ key, tabs }) =>
+    tabs.flatMap((tab) =>
+      listPagesOf(tab).map(({ at, title, label = title }) => ({
+        at,
+        title,
+        menuNames: [
+          ...(at === tabUrl(tab) ? [tab.key] : []),
+          ...(at === tabUrl(tabs[0]) ? [key] : []),
+          label,
+        ],
+      })),
+    ),
+  );
 
 export const tabUrl = (tab: MenuTab | undefined): string => tab?.segments[0]?.at ?? "/admin";
 

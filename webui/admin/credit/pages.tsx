@@ -41,6 +41,7 @@ export const ledgerPages: readonly ConsolePage[] = [
   {
     at: "/admin/ledger",
     title: "admin.page.ledger",
+    label: "menu.entries",
     permissions: ["ledger.see"],
     help: "books",
     fixes: [

@@ -1,5 +1,4 @@
 // VAT page: the totals of a year's receipts, month by month.
-import { Box } from "@mantine/core";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { VatMonthView } from "../../../daemon/features/credit/routes/receipts.ts";
@@ -10,8 +9,6 @@ import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { Allowed } from "../parts/permissions.tsx";
-import { VatRuleSection } from "./vat-rule.tsx";
 
 /** Number of years offered, which is how long ledgers are kept. */
 const yearCount = 10;
@@ -42,11 +39,6 @@ export function VatPage() {
           />
         }
       />
-      <Allowed to="settings.change">
-        <Box mt="md">
-          <VatRuleSection />
-        </Box>
-      </Allowed>
     </>
   );
 }

@@ -1,16 +1,20 @@
 // Page of user sources (directories and list files): shows each one's last sync, and its settings in a
 // drawer.
-import { Group, Text } from "@mantine/core";
+import { Button, Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { UserImportButton } from "../lists/import-people.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { topicUrls, useHiddenTabs } from "../parts/tab-topics.ts";
 import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
 import { describeSourceState, SourceLastRun, toneOfSource } from "./source-run.tsx";
@@ -20,11 +24,23 @@ export function SourcesPage() {
   const { say } = words;
   const { data: sources, error } = useQuery(sourcesQuery);
   const aside = useAside();
+  const hiddenTabs = useHiddenTabs();
   const selected = sources?.find(({ name }) => name === aside.open);
   if (error && !sources) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.sources")} hint={say("source.hint")}>
+        <Button component={Link} href="/admin/accounts?show=left" variant="default">
+          {say("source.leavers")}
+        </Button>
+        {!hiddenTabs.includes("new-year") && (
+          <Allowed to="local.change">
+            <Button component={Link} href={topicUrls["new-year"]} variant="default">
+              {say("admin.page.school-year")}
+            </Button>
+          </Allowed>
+        )}
+        <UserImportButton />
         <AddButton onClick={aside.add}>{say("source.add")}</AddButton>
       </PageHead>
       <DataTable

@@ -2,6 +2,7 @@
 // search.
 import { type Key, type Language, say } from "../../../daemon/words/index.ts";
 import { toSearchWords } from "../../help/find.ts";
+import type { MenuTab } from "../parts/console-page.ts";
 import type { Permission } from "../parts/permissions.tsx";
 import { findSettingGroup, settingGroupNames } from "../parts/setting-groups.ts";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
@@ -19,7 +20,11 @@ export interface Place {
 
 /** What the signed-in user may open. */
 export interface Reachable {
-  readonly pages: readonly { readonly at: string; readonly title: Extract<Key, `admin.page.${string}`> }[];
+  readonly pages: readonly {
+    readonly at: string;
+    readonly title: Extract<Key, `admin.page.${string}`>;
+    readonly menuNames?: readonly MenuTab["key"][];
+  }[];
   readonly settings: readonly { readonly name: string; readonly label: string }[];
   readonly may: (permission: Permission) => boolean;
 }
@@ -108,7 +113,10 @@ function listCandidates(
   const describe = (at: string, name: string, more: string) => ({ at, name, more, words: otherNames[at] });
   const ofSettings = say(language, "admin.page.settings");
   return [
-    ...pages.map(({ at, title }) => describe(at, say(language, title), say(language, "find.page"))),
+    ...pages.map(({ at, title, menuNames = [] }) => ({
+      ...describe(at, say(language, title), say(language, "find.page")),
+      words: [otherNames[at], ...menuNames.map((name) => say(language, name))].join(", "),
+    })),
     ...acts
       .filter(({ at, permission }) => may(permission) && pages.some((page) => page.at === at.split("?")[0]))
       .map(({ at, name, words }) => ({

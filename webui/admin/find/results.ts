@@ -7,7 +7,7 @@ import { findBestHeadings, type SearchIndexEntry, toSearchWords } from "../../he
 import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { consolePages, mayOpenPage } from "../pages.tsx";
+import { listNamedPages } from "../pages.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { printersQuery, settingsQuery, terminalsQuery } from "../parts/queries.ts";
 import { useUnitNames } from "../parts/unit-names.ts";
@@ -142,7 +142,7 @@ function useRecordResults(text: string): readonly ResultGroup[] {
   const filterMatches = <T>(items: readonly T[], textsOf: (item: T) => (string | undefined)[]): T[] =>
     text === "" ? [] : items.filter((item) => matchesText(...textsOf(item))).slice(0, maxResults);
   const searchWords = text.length < minSearchLength ? [] : toSearchWords(text).split(" ").filter(Boolean);
-  const pages = consolePages.filter((page) => mayOpenPage(page, may));
+  const pages = listNamedPages(may);
   return [
     { title: say("admin.find.say"), found: suggestCommands(words, verbs, text) },
     {

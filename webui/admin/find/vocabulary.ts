@@ -9,7 +9,8 @@ import type { ReportName } from "../reports/report-address.ts";
 export const otherNames: Readonly<Record<string, string>> = {
   "/admin": "tableau de bord, à faire, dashboard, inbox",
   "/admin/jobs":
-    "document en attente, libérer, annuler une impression, impression bloquée, job, release, cancel a print, stuck print",
+    "document en attente, libérer, annuler une impression, impression bloquée, impressions en cours, printing jobs, job, release, cancel a print, stuck print",
+  "/admin/jobs/review": "impressions sans propriétaire, attribuer, no owner, unclaimed jobs",
   "/admin/jobs/ended": "historique, qui a imprimé, history",
   "/admin/printers":
     "toner, encre, cartouche, bourrage, panne, papier, imprimante en panne, n'imprime pas, paper, paper jam, not printing, broken, ink, cartridge, jam, printer",
@@ -34,8 +35,8 @@ export const otherNames: Readonly<Record<string, string>> = {
     "bloqué, débloquer, compte bloqué, verrouillé, mauvais mot de passe, wrong password, locked, locked account, blocked, unlock",
   "/admin/who-may-what": "couleur, interdire, autoriser, limite, quota, colour, color, forbid, limit",
   "/admin/quotas": "quota, pages offertes, pages gratuites, plafond, free pages, allowance",
-  "/admin/prices": "prix, tarif, coût par page, price, tariff",
-  "/admin/rules": "recto verso, règle, filigrane, duplex, rule, watermark",
+  "/admin/prices": "prix, tarif, coût par page, taux de tva, price, tariff, vat rate",
+  "/admin/rules": "recto verso, règle, filigrane, champs en plus, duplex, rule, watermark, extra fields",
   "/admin/cash-desk":
     "caisse, espèces, encaisser, recharger, crédit, reçu, chèque, monnaie, argent, till, cash, receipt, cheque, money, top up, credit",
   "/admin/cash-desk/closings": "clôture de caisse, compter la caisse, régie, count the till",

@@ -6,19 +6,20 @@ import { useWords } from "../../shared/words.tsx";
 import { findPlace, tabUrl } from "../pages.tsx";
 import { Crumbs, HeadSlotContext } from "../parts/page-head.tsx";
 import { TabLinks } from "../parts/tabs.tsx";
-import { useShownMenu } from "./shown-menu.ts";
+import { useShownMenu, useShownSegments } from "./shown-menu.ts";
 
 export function PageTop({ children }: { readonly children: ReactNode }) {
   const { say } = useWords();
   const [path] = useLocation();
   const [element, setElement] = useState<HTMLElement | null>(null);
   const place = findPlace(path, useShownMenu());
+  const segments = useShownSegments(place?.tab);
   // The page of a record, such as a user or a printer, renders its own title and breadcrumbs.
   if (place?.page.at !== path) return children;
   const { head, tab } = place;
-  const isTab = tab.segments.includes(place.page);
+  const isTab = segments.includes(place.page);
   const hasTabs = isTab && head.tabs.length > 1;
-  const hasSegments = isTab && tab.segments.length > 1;
+  const hasSegments = isTab && segments.length > 1;
   return (
     <HeadSlotContext value={{ element, title: hasTabs || hasSegments ? say(head.key) : undefined }}>
       {!isTab && (
@@ -40,7 +41,7 @@ export function PageTop({ children }: { readonly children: ReactNode }) {
       {hasSegments && (
         <TabLinks
           name={say("page.segments")}
-          tabs={tab.segments.map(({ at, title, label = title }) => ({ at, label: say(label) }))}
+          tabs={segments.map(({ at, title, label = title }) => ({ at, label: say(label) }))}
           current={path}
           areSegments
         />

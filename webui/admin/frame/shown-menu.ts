@@ -1,24 +1,18 @@
 // Narrows the menu to the tabs that this place shows. The other pages still open by their address and the search.
-import { useQuery } from "@tanstack/react-query";
 import { useLocation } from "wouter";
-import { placePresets, tabTopics } from "../../../daemon/words/place-kinds.ts";
-import { establishmentQuery } from "../../shared/establishment-query.ts";
 import { useApi } from "../../shared/queries.ts";
 import { filterMenu, findPlace, type MenuHead } from "../pages.tsx";
 import type { ConsolePage, MenuTab } from "../parts/console-page.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useIsServiceOn } from "../parts/services-on.ts";
+import { useHiddenTabs } from "../parts/tab-topics.ts";
 
 /** The tab of the open page is always among those returned. */
 export function useShownMenu(): readonly MenuHead[] {
   const [path] = useLocation();
   const may = usePermissions();
   const isOn = useIsServiceOn();
-  const { data: place } = useQuery(establishmentQuery);
-  // Until the box has said what is in use, the kind alone decides.
-  const hidden =
-    useApi("GET /api/v1/unused-services").data?.hiddenTabs ??
-    tabTopics.filter((topic) => !placePresets[place?.kind ?? "school"].tabs.includes(topic));
+  const hidden = useHiddenTabs();
   // Somebody who may set a service up, but cannot open the list of services, needs its tab to do so.
   const isNeededToSetUp = ({ setUpWith }: ConsolePage): boolean =>
     setUpWith !== undefined && may(setUpWith) && !may("settings.change");
@@ -31,4 +25,17 @@ export function useShownMenu(): readonly MenuHead[] {
   return permitted
     .map((head) => ({ ...head, tabs: head.tabs.filter(isShown) }))
     .filter(({ tabs }) => tabs.length > 0);
+}
+
+const reviewUrl = "/admin/jobs/review";
+
+/** Leaves out the jobs to review while there are none, unless that segment is open. */
+export function useShownSegments(tab: MenuTab | undefined): readonly ConsolePage[] {
+  const [path] = useLocation();
+  const segments = tab?.segments ?? [];
+  const enabled = segments.some(({ at }) => at === reviewUrl);
+  const unconfirmed = useApi("GET /api/v1/jobs", { query: { review: true, limit: 1 }, enabled });
+  const unclaimed = useApi("GET /api/v1/jobs", { query: { unclaimed: true, limit: 1 }, enabled });
+  const hasRows = [unconfirmed, unclaimed].some(({ data }) => data?.jobs.length);
+  return segments.filter(({ at }) => at !== reviewUrl || at === path || hasRows);
 }

@@ -148,7 +148,7 @@ function LeaseLine({ task: { printer, title: name, stage, ends, noticeBy } }: Ta
 const pileUrls = {
   approvals: "/admin/approvals",
   orders: "/admin/orders",
-  unclaimed: "/admin/jobs/unclaimed",
+  unclaimed: "/admin/jobs/review",
 };
 
 function PileLine({ task: { of, count, since } }: TaskOf<"pile">) {

@@ -1,17 +1,18 @@
 // Pages that list recently ended jobs and jobs that need review.
 import { Stack } from "@mantine/core";
-import { useMemo, useState } from "react";
+import { useMemo } from "react";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
-import { DataTable } from "../../shared/table.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
 import { Filters, jobEnds, useFilters } from "./filters.tsx";
 import { ApproveChargesButton } from "./job-approval.tsx";
 import { buildFieldColumns, buildJobColumns, buildSavingsColumn, type JobColumn } from "./job-columns.tsx";
 import { JobAside } from "./job-drawer.tsx";
+import { JobTable } from "./job-table.tsx";
+import { UnclaimedJobs } from "./live-jobs.tsx";
 import { ReportFilterPills, useReportFilters } from "./report-filters.tsx";
 import { useJobs } from "./use-jobs.ts";
 
@@ -41,20 +42,6 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
   const narrowing = useReportFilters();
   const { saved } = narrowing.query;
   const { data, error } = useJobs(which, which === "ended" ? { ...narrowing.query, ...filters.query } : {});
-  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const selectedJobs = data?.jobs.filter(({ id }) => selected.has(id)) ?? [];
-  const label = (id: string): string =>
-    say("admin.job.choose", { title: data?.jobs.find((job) => job.id === id)?.title || id });
-  const mayChange = usePermissions()("jobs.change");
-  const bulkProps = which === "review" &&
-    mayChange && {
-      selection: {
-        selected,
-        select: setSelected,
-        label,
-        actions: <ApproveChargesButton chosen={selectedJobs} done={() => setSelected(new Set())} />,
-      },
-    };
   const columns = useMemo(() => {
     // Hide the activity and price columns when they are empty. Most sites use no activity codes. The price
     // column shows a price that was not charged, which exists only for jobs on a queue that records jobs
@@ -69,24 +56,29 @@ export function EndedJobsPage({ which }: { readonly which: "ended" | "review" })
     ];
   }, [words, addressOf, data, fields, saved]);
   if (error && !data) return <LoadError error={error} />;
+  const table = { which, columns, rows: data?.jobs, total: data?.total };
   return (
     <>
-      <PageHead title={say(`admin.page.${which}`)} hint={say(`admin.${which}.hint`)} />
-      {which === "ended" && (
-        <Stack mb="sm" gap="xs">
+      <PageHead title={say(`admin.page.${which}`)} />
+      {which === "ended" ? (
+        <Stack gap="xs">
+          <Hint>{say("admin.ended.hint")}</Hint>
           <Filters filters={filters} />
           <ReportFilterPills narrowing={narrowing} />
+          <JobTable {...table} />
+        </Stack>
+      ) : (
+        <Stack gap="xl">
+          <UnclaimedJobs />
+          <Section title={say("admin.review.unconfirmed")} isBare>
+            <Hint>{say("admin.review.hint")}</Hint>
+            <JobTable
+              {...table}
+              actions={(chosen, done) => <ApproveChargesButton chosen={chosen} done={done} />}
+            />
+          </Section>
         </Stack>
       )}
-      <DataTable
-        name={say(`admin.page.${which}`)}
-        columns={columns}
-        rows={data?.jobs}
-        total={data?.total}
-        keyOf={({ id }) => id}
-        {...bulkProps}
-        empty={{ title: say(`admin.${which}.none`), hint: say(`admin.${which}.none.hint`) }}
-      />
       <JobAside number={aside.open} close={aside.close} />
     </>
   );

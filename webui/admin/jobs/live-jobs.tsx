@@ -1,17 +1,19 @@
-// Pages that list waiting, printing and unclaimed jobs. Several jobs can be selected for a bulk action.
+// Lists the jobs that print or wait, and those that have no owner.
 import { ActionIcon } from "@mantine/core";
 import { IconTrash } from "@tabler/icons-react";
 import { useMemo, useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { LoadError } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
+import type { Column } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
 import { JobActions } from "./job-actions.tsx";
 import { buildJobColumns, type JobColumn } from "./job-columns.tsx";
 import { DeleteJobForm, JobAside } from "./job-drawer.tsx";
+import { JobTable } from "./job-table.tsx";
 import { formatJobTitle } from "./job-words.ts";
 import { useJobs } from "./use-jobs.ts";
 
@@ -27,66 +29,41 @@ const ownedColumns: readonly JobColumn[] = [
   "since",
 ];
 /** Unclaimed jobs have no user, and therefore no price. */
-const unclaimedColumns: readonly JobColumn[] = [
-  "title",
-  "number",
-  "user",
-  "state",
-  "queue",
-  "pages",
-  "since",
-];
+const unclaimedColumns = ownedColumns.filter((key) => key !== "printer" && key !== "price");
 
-const titleKeys = {
-  waiting: "admin.page.jobs",
-  printing: "admin.page.printing",
-  unclaimed: "admin.page.unclaimed",
-} as const;
+/** Only the toast with the undo button mentions a job whose deletion can still be undone. */
+const isKept = ({ deleting }: JobView): boolean => !deleting;
+/** A job that is no longer held drops out of the selection. */
+const isHeld = ({ held }: JobView): boolean => held;
 
-export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing" | "unclaimed" }) {
+export function LiveJobsPage() {
   const words = useWords();
   const { say } = words;
   const aside = useAside();
   const { addressOf } = aside;
-  const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const isOwned = which !== "unclaimed";
   const mayChange = usePermissions()("jobs.change");
-  const { data, error } = useJobs(which);
+  const { data, error } = useJobs("waiting");
+  // Asked for apart, so that they are listed however many jobs wait.
+  const printing = useJobs("printing").data?.jobs ?? [];
   const [jobToDelete, setJobToDelete] = useState<JobView>();
   const columns = useMemo(() => {
-    const baseColumns = buildJobColumns(words, addressOf, isOwned ? ownedColumns : unclaimedColumns);
-    return which === "waiting" && mayChange
-      ? [...baseColumns, buildDeleteColumn(words, setJobToDelete)]
-      : baseColumns;
-  }, [words, addressOf, isOwned, which, mayChange]);
-  // Hide jobs whose deletion can still be undone; only the toast with the undo button mentions them.
-  const jobs = data?.jobs.filter(({ deleting }) => !deleting);
-  // A job that is no longer held drops out of the selection.
-  const selectedJobs = jobs?.filter(({ id, held }) => held && selected.has(id)) ?? [];
+    const baseColumns = buildJobColumns(words, addressOf, ownedColumns);
+    return mayChange ? [...baseColumns, buildDeleteColumn(words, setJobToDelete)] : baseColumns;
+  }, [words, addressOf, mayChange]);
+  const printingIds = new Set(printing.map(({ id }) => id));
+  const rows = data && [...printing, ...data.jobs.filter((job) => isKept(job) && !printingIds.has(job.id))];
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say(titleKeys[which])} hint={say(`admin.${which}.hint`)} />
-      <DataTable
-        name={say(titleKeys[which])}
+      <PageHead title={say("admin.page.jobs")} hint={say("admin.waiting.hint")} />
+      <JobTable
+        which="waiting"
         columns={columns}
-        rows={jobs}
-        total={data?.total}
-        keyOf={({ id }) => id}
-        empty={{ title: say(`admin.${which}.none`), hint: say(`admin.${which}.none.hint`) }}
-        {...(mayChange && {
-          selection: {
-            selected,
-            select: setSelected,
-            label: (id: string) => {
-              const job = jobs?.find((each) => each.id === id);
-              return say("admin.job.choose", { title: job ? formatJobTitle(words, job) : id });
-            },
-            actions: (
-              <JobActions chosen={selectedJobs} done={() => setSelected(new Set())} unclaimed={!isOwned} />
-            ),
-          },
-        })}
+        rows={rows}
+        total={rows && data.total && rows.length + data.total - data.jobs.length}
+        actions={(chosen, done) => (
+          <JobActions chosen={chosen.filter(isHeld)} done={done} unclaimed={false} />
+        )}
       />
       <JobAside number={aside.open} close={aside.close} />
       <Aside title={say("admin.jobs.delete", { n: 1 })} close={() => setJobToDelete(undefined)}>
@@ -103,20 +80,41 @@ export function LiveJobsPage({ which }: { readonly which: "waiting" | "printing"
   );
 }
 
+export function UnclaimedJobs() {
+  const words = useWords();
+  const { addressOf } = useAside();
+  const { data, error } = useJobs("unclaimed");
+  if (error && !data) return <LoadError error={error} />;
+  if (!data?.jobs.length) return null;
+  return (
+    <Section title={words.say("admin.page.unclaimed")} isBare>
+      <Hint>{words.say("admin.unclaimed.hint")}</Hint>
+      <JobTable
+        which="unclaimed"
+        columns={buildJobColumns(words, addressOf, unclaimedColumns)}
+        rows={data.jobs.filter(isKept)}
+        total={data.total}
+        actions={(chosen, done) => <JobActions chosen={chosen.filter(isHeld)} done={done} unclaimed />}
+      />
+    </Section>
+  );
+}
+
 /** Column with a button that deletes the job. */
 const buildDeleteColumn = (words: Words, remove: (job: JobView) => void): Column<JobView> => ({
   key: "delete",
   act: true,
   head: words.say("portal.delete"),
-  show: (job) => (
-    <ActionIcon
-      variant="subtle"
-      color="gray"
-      size={40}
-      aria-label={words.say("acts.job.delete", { title: formatJobTitle(words, job) })}
-      onClick={() => remove(job)}
-    >
-      <IconTrash size={18} aria-hidden />
-    </ActionIcon>
-  ),
+  show: (job) =>
+    job.held && (
+      <ActionIcon
+        variant="subtle"
+        color="gray"
+        size={40}
+        aria-label={words.say("acts.job.delete", { title: formatJobTitle(words, job) })}
+        onClick={() => remove(job)}
+      >
+        <IconTrash size={18} aria-hidden />
+      </ActionIcon>
+    ),
 });

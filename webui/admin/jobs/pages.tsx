@@ -3,7 +3,6 @@ import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
 const EndedJobsPage = lazySection(() => import("./ended-jobs.tsx").then((file) => file.EndedJobsPage));
-const LiveJobsPage = lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobsPage));
 
 export const jobPages: readonly ConsolePage[] = [
   {
@@ -20,15 +19,7 @@ export const jobPages: readonly ConsolePage[] = [
       },
       { codes: ["spool-full"], label: "admin.fix.spool", at: () => "/admin/jobs?sort=since" },
     ],
-    Page: () => <LiveJobsPage which="waiting" />,
-  },
-  {
-    at: "/admin/jobs/printing",
-    title: "admin.page.printing",
-    label: "menu.printing",
-    permissions: ["jobs.see"],
-    help: "jobs#now",
-    Page: () => <LiveJobsPage which="printing" />,
+    Page: lazySection(() => import("./live-jobs.tsx").then((file) => file.LiveJobsPage)),
   },
   {
     at: "/admin/jobs/ended",
@@ -46,23 +37,5 @@ export const jobPages: readonly ConsolePage[] = [
     help: "jobs#review",
     fixes: [{ codes: ["reviews"], label: "admin.fix.review" }],
     Page: () => <EndedJobsPage which="review" />,
-  },
-  {
-    at: "/admin/jobs/unclaimed",
-    title: "admin.page.unclaimed",
-    label: "menu.unclaimed",
-    permissions: ["jobs.change"],
-    help: "jobs#unclaimed",
-    Page: () => <LiveJobsPage which="unclaimed" />,
-  },
-];
-
-export const jobFieldPages: readonly ConsolePage[] = [
-  {
-    at: "/admin/jobs/fields",
-    title: "admin.page.job-fields",
-    permissions: ["settings.change"],
-    help: "jobs#fields",
-    Page: lazySection(() => import("./job-fields.tsx").then((file) => file.JobFieldsPage)),
   },
 ];

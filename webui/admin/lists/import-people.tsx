@@ -1,5 +1,6 @@
 // Imports users from a dropped, chosen or pasted list, with a preview of the columns and an undo.
 import { Button, Group, Stack, Text } from "@mantine/core";
+import { IconTableImport } from "@tabler/icons-react";
 import { IconUsersPlus } from "@tabler/icons-react";
 import { useState } from "react";
 import type { ImportPreview } from "../../../daemon/features/lists/routes/imports.ts";
@@ -10,6 +11,7 @@ import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { AsideButton } from "../parts/drawer.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload } from "../parts/list-upload.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
@@ -22,7 +24,7 @@ import { ModelListLink, peopleFileTypes } from "./list-reading.tsx";
 /** Ends an import. With `logins`, their slips come next. A result that differs from its preview stays on show. */
 type Finish = (logins: readonly string[] | undefined, differing: ImportResult | undefined) => void;
 
-export function UserImport({ close }: { readonly close: () => void }) {
+function UserImport({ close }: { readonly close: () => void }) {
   const [list, setList] = useState<Blob>();
   const [slipsFor, setSlipsFor] = useState<readonly string[]>();
   const [result, setResult] = useState<ImportResult>();
@@ -183,5 +185,18 @@ function ImportSummary({
         </Button>
       </Group>
     </>
+  );
+}
+
+export function UserImportButton() {
+  const { say } = useWords();
+  return (
+    <AsideButton
+      label={say("import.open")}
+      leftSection={<IconTableImport size={18} aria-hidden />}
+      width={720}
+    >
+      {(close) => <UserImport close={close} />}
+    </AsideButton>
   );
 }

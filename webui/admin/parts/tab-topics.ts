@@ -1,5 +1,8 @@
-// The address of each tab that a kind of place may do without.
-import type { TabTopic } from "../../../daemon/words/place-kinds.ts";
+// The tabs that a kind of place may do without: their addresses, and which of them this place hides.
+import { useQuery } from "@tanstack/react-query";
+import { placePresets, type TabTopic, tabTopics } from "../../../daemon/words/place-kinds.ts";
+import { establishmentQuery } from "../../shared/establishment-query.ts";
+import { useApi } from "../../shared/queries.ts";
 
 export const topicUrls: Readonly<Record<TabTopic, string>> = {
   "print-room": "/admin/orders",
@@ -17,3 +20,10 @@ export const topicUrls: Readonly<Record<TabTopic, string>> = {
   costs: "/admin/reports/departments",
   paper: "/admin/reports/savings",
 };
+
+/** Until the box has said what is in use, the kind of place alone decides. */
+export function useHiddenTabs(): readonly TabTopic[] {
+  const { tabs } = placePresets[useQuery(establishmentQuery).data?.kind ?? "school"];
+  const { data } = useApi("GET /api/v1/unused-services");
+  return data?.hiddenTabs ?? tabTopics.filter((topic) => !tabs.includes(topic));
+}

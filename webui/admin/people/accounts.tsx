@@ -2,12 +2,12 @@
 // filters as `/admin/accounts?show=cannot-print` and `?show=quota-used-up`.
 import { Button, SegmentedControl } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
-import { IconTableImport, IconUserPlus } from "@tabler/icons-react";
+import { IconUserPlus } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
 import { AddButton } from "../../shared/buttons.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { UserImport } from "../lists/import-people.tsx";
-import { Aside, AsideButton, useAside } from "../parts/drawer.tsx";
+import { UserImportButton } from "../lists/import-people.tsx";
+import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { AddAccountForm } from "./add-account.tsx";
@@ -49,13 +49,7 @@ export function AccountsPage() {
     <>
       <PageHead title={say("admin.page.accounts")} hint={say("admin.accounts.hint")}>
         <Allowed to="people.change">
-          <AsideButton
-            label={say("import.open")}
-            leftSection={<IconTableImport size={18} aria-hidden />}
-            width={720}
-          >
-            {(close) => <UserImport close={close} />}
-          </AsideButton>
+          <UserImportButton />
           <Button
             variant="default"
             leftSection={<IconUserPlus size={18} aria-hidden />}

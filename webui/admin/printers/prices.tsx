@@ -2,7 +2,6 @@
 // printed.
 import { Anchor, Badge, Button, Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { Link } from "wouter";
 import { defaultPriceName, priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
@@ -13,14 +12,15 @@ import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, AsideButton, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { usePermissions, UnlessShared } from "../parts/permissions.tsx";
+import { Allowed, usePermissions, UnlessShared } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { PriceImport } from "./import-prices.tsx";
 import { formatFactor } from "./price-factors.ts";
 import { PriceForm } from "./price-form.tsx";
 import { pricesQuery } from "./queries.ts";
+import { VatRuleSection } from "./vat-rule.tsx";
 
 export function PricesPage() {
   const words = useWords();
@@ -31,16 +31,14 @@ export function PricesPage() {
   const aside = useAside();
   // Refetch before closing, so that a form opened right afterwards shows the saved values.
   const close = (): void => void refetch().then(aside.close);
-  const [isImporting, setImporting] = useState(false);
   const selected = prices?.find(({ name }) => name === aside.open);
   if (error && !prices) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.prices")} hint={say("admin.prices.hint")}>
-        <Button variant="default" onClick={() => setImporting(true)}>
-          {say("import.prices")}
-        </Button>
-
+        <AsideButton label={say("import.prices")} width={560}>
+          {(done) => <PriceImport close={done} />}
+        </AsideButton>
         <AddButton onClick={aside.add}>{say("admin.prices.add")}</AddButton>
       </PageHead>
       <DataTable
@@ -50,9 +48,9 @@ export function PricesPage() {
         keyOf={({ name }) => name}
         empty={{ title: say("admin.prices.none"), hint: say("admin.prices.none.hint") }}
       />
-      <Aside title={say("import.prices")} opened={isImporting} close={() => setImporting(false)} size={560}>
-        <PriceImport close={() => setImporting(false)} />
-      </Aside>
+      <Allowed to="settings.change">
+        <VatRuleSection />
+      </Allowed>
       <Aside title={say("admin.prices.add")} opened={aside.adding} close={aside.close} size={720}>
         {prices && (
           <PriceForm

@@ -15,9 +15,10 @@ import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { JobFieldsSection } from "./job-fields.tsx";
 import { RuleForm } from "./rule-form.tsx";
 import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
-import { usePermissions } from "../parts/permissions.tsx";
+import { Allowed, usePermissions } from "../parts/permissions.tsx";
 
 /** A search field appears above this number of rules. */
 const searchThreshold = 20;
@@ -90,6 +91,9 @@ export function RulesPage() {
         ))}
       </Stack>
       <ProblemNotice error={saveRules.error} />
+      <Allowed to="settings.change">
+        <JobFieldsSection />
+      </Allowed>
       {data && <RuleHistory versions={data.before} restore={(version) => saveRules.mutate(version.rules)} />}
       <Aside title={say("rule.add")} opened={aside.adding} close={aside.close}>
         <RuleForm isSaving={saveRules.isPending} error={saveRules.error} save={save} />

@@ -59,7 +59,7 @@ export const serviceRoutes = defineRoutes("settings", {
     permission: "console.open",
     answer: z.object({
       names: z.array(z.enum(serviceNames)),
-      /** The tabs that this kind of place does without. Absent until a kind is chosen. */
+      /** The tabs that this kind of place does without. */
       hiddenTabs: z.array(z.enum(tabTopics)),
     }),
   },

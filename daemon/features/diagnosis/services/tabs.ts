@@ -14,7 +14,7 @@ const isStaffGroup = ({ name }: { readonly name: string }): boolean =>
 
 const isInUse: Readonly<Record<TabTopic, (context: DiagnosisContext) => boolean>> = {
   "print-room": printRoom.isOn,
-  queues: ({ accounting }) => accounting.query({ name: "queues" }).length > 1,
+  queues: ({ accounting }) => accounting.query({ name: "queues" }).length !== 1,
   leases: ({ accounting }) => accounting.query({ name: "leases" }).length > 0,
   groups: ({ accounting }) =>
     (["group", "department", "activity"] as const).some((kind) =>

@@ -4,6 +4,7 @@ export const sources = {
   "admin.page.sources": "Directories",
   "source.hint": "People are added, updated and closed by themselves.",
   "source.add": "Add a directory",
+  "source.leavers": "People who left",
   "source.names": "Names",
   "source.name.hint": "For example Staff",
   "source.none": "No directory yet",

@@ -7,6 +7,7 @@ export const sources: Translation<typeof english> = {
   "admin.page.sources": "Annuaires",
   "source.hint": "Les personnes sont ajoutées, mises à jour et fermées automatiquement.",
   "source.add": "Ajouter un annuaire",
+  "source.leavers": "Personnes parties",
   "source.names": "Noms",
   "source.name.hint": "Par exemple Personnel",
   "source.none": "Aucun annuaire",

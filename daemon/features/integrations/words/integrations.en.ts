@@ -97,8 +97,10 @@ export const integrations = {
 
   "job.fields.save": "Save",
   "kiosk.field.type": "Type it",
-  "field.hint": "People fill these in before they print.",
   "field.private": "Values stay in the ledger: ask for nothing personal.",
+  "field.choose": "Choose the fields",
+  "field.asks-nothing": "Before printing, ask for nothing.",
+  "field.asks": "Before printing, ask for: {titles}.",
   "field.title": "Question",
   "field.key": "Name in files",
   "field.required": "Required",

@@ -102,8 +102,10 @@ export const integrations: Translation<typeof english> = {
 
   "job.fields.save": "Enregistrer",
   "kiosk.field.type": "Saisir",
-  "field.hint": "À remplir avant d'imprimer.",
   "field.private": "Les valeurs restent au journal comptable : ne demandez rien de personnel.",
+  "field.choose": "Choisir les champs",
+  "field.asks-nothing": "Avant d'imprimer, ne rien demander.",
+  "field.asks": "Avant d'imprimer, demander : {titles}.",
   "field.title": "Question",
   "field.key": "Nom dans les fichiers",
   "field.required": "Obligatoire",

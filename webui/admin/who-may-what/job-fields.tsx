@@ -1,5 +1,5 @@
-// Page that defines custom job fields, which users fill in before they print.
-import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, TextInput } from "@mantine/core";
+// The custom job fields, which users fill in before they print: a sentence among the rules, and their form.
+import { Button, Checkbox, Group, SimpleGrid, Stack, TagsInput, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -10,20 +10,26 @@ import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { AsideButton } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
 
 const maxFields = maxItemsOf("PUT /api/v1/job-fields", "fields");
 
-export function JobFieldsPage() {
+export function JobFieldsSection() {
   const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/job-fields");
   if (error && !data) return <LoadError error={error} />;
+  if (!data) return null;
+  const titles = data.fields.map(({ title }) => title).join(", ");
   return (
-    <>
-      <PageHead title={say("admin.page.job-fields")} hint={say("field.hint")} />
-      {data && <JobFieldsForm key={JSON.stringify(data.fields)} before={data.fields} />}
-    </>
+    <Section id="fields" title={say("admin.page.job-fields")}>
+      <Group justify="space-between">
+        <Text>{titles === "" ? say("field.asks-nothing") : say("field.asks", { titles })}</Text>
+        <AsideButton label={say("field.choose")} width={720}>
+          <JobFieldsForm key={JSON.stringify(data.fields)} before={data.fields} />
+        </AsideButton>
+      </Group>
+    </Section>
   );
 }
 
