@@ -53,9 +53,9 @@ export const scim = {
   "scim.error.no-sorting": "Sorting is not offered. Leave out sortBy.",
   "scim.error.no-target": "The operation has no path, or its path matches nothing.",
   "scim.error.read-only": "“{what}” cannot be changed this way.",
-  "scim.error.wrong-token": "The token is missing or wrong. Make one under People › Directories.",
+  "scim.error.wrong-token": "The token is missing or wrong. Make one under People › Arrivals and departures.",
   "scim.error.token-ended":
-    "The token's maker is no longer an administrator. Make a new token under People › Directories.",
+    "The token's maker is no longer an administrator. Make a new token under People › Arrivals and departures.",
   "scim.error.not-found": "Not found: {what}",
   "scim.error.wrong-method": "{what} is not allowed at this address.",
   "scim.error.name-taken": "The name “{what}” is taken.",

@@ -60,9 +60,9 @@ export const scim: Translation<typeof english> = {
   "scim.error.no-sorting": "Le tri n'est pas proposé. Retirez sortBy.",
   "scim.error.no-target": "L'opération n'a pas de chemin, ou son chemin ne désigne rien.",
   "scim.error.read-only": "« {what} » ne se modifie pas ainsi.",
-  "scim.error.wrong-token": "Jeton absent ou incorrect. Créez-en un dans Personnes › Annuaires.",
+  "scim.error.wrong-token": "Jeton absent ou incorrect. Créez-en un dans Personnes › Arrivées et départs.",
   "scim.error.token-ended":
-    "L'auteur du jeton n'est plus administrateur. Créez un nouveau jeton dans Personnes › Annuaires.",
+    "L'auteur du jeton n'est plus administrateur. Créez un nouveau jeton dans Personnes › Arrivées et départs.",
   "scim.error.not-found": "Introuvable : {what}",
   "scim.error.wrong-method": "{what} n'est pas permis à cette adresse.",
   "scim.error.name-taken": "Le nom « {what} » est déjà pris.",
