@@ -50,6 +50,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.printer": "Vos imprimantes",
   "first-run.printer.hint": "Une seule suffit pour commencer.",
   "first-run.printer.add": "Ajouter cette imprimante",
+  "first-run.printer.add-last": "Ajouter et continuer",
   "first-run.printer.name": "Le nom que tout le monde verra, par exemple Accueil.",
   "first-run.printer.added": "Ajoutées",
   "first-run.printer.anyway": "Elle est enregistrée. Nouvel essai plus tard.",
@@ -181,9 +182,14 @@ export const firstRun: Translation<typeof english> = {
   "first-run.photocopy": "Les photocopies à pièces",
   "first-run.photocopy.hint": "Il vous faut un copieur, un monnayeur et un écran à côté.",
   "first-run.photocopy.no-printer": "Ajoutez d'abord une imprimante.",
-  "first-run.photocopy.copier": "Copieur",
-  "first-run.photocopy.copier.hint":
-    "Un module réseau sur sa prise monnayeur le verrouille. Essayez le comptage, puis le verrouillage.",
+  "first-run.photocopy.module": "Adresse du module du copieur",
+  "first-run.photocopy.module.hint":
+    "Ce module réseau verrouille {printer} par sa prise monnayeur. Votre technicien connaît son adresse.",
+  "first-run.photocopy.color": "Le module est aussi câblé pour la couleur",
+  "first-run.photocopy.coins": "Installer aussi le monnayeur",
+  "first-run.photocopy.trial":
+    "Posez une feuille sur le copieur : vous ferez ensuite quelques copies d'essai.",
+  "first-run.photocopy.install": "Installer et essayer",
   "first-run.photocopy.copier.change": "Modifier les réglages du copieur",
   "first-run.step.payment": "Paiement",
   "first-run.todo.payment": "Le public n'a encore aucun moyen de payer.",

@@ -30,8 +30,6 @@ export interface CopierProfile {
 
 interface Props {
   readonly copier?: CopierView;
-  /** The values with which the form of a new copier begins. */
-  readonly preset?: Partial<CopierView>;
   readonly profiles: readonly CopierProfile[];
   readonly done: (name: string) => void;
 }
@@ -69,11 +67,11 @@ const toRequestBody = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...d
 
 const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/proposal", { body: { address } });
 
-export function CopierForm({ copier, preset, profiles, done }: Props) {
+export function CopierForm({ copier, profiles, done }: Props) {
   const { say } = useWords();
   const form = useFields<CopierValues>({
-    name: (copier ?? preset)?.name ?? "",
-    ...toDraft(copier ?? preset),
+    name: copier?.name ?? "",
+    ...toDraft(copier),
   });
   const { name, ...draft } = form.values;
   const save = useAction(
@@ -118,31 +116,12 @@ export function CopierForm({ copier, preset, profiles, done }: Props) {
   );
 }
 
-interface CoinCopierProps extends Pick<Props, "profiles"> {
-  readonly printer: { readonly name: string; readonly uri: string };
-  readonly terminal: string;
-}
-
-/** The form for a new copier with a coin-box interface, filled in for a printer that is the same machine. */
-export function CoinCopierForm({ profiles, printer: { name, uri }, terminal }: CoinCopierProps) {
-  const profile = profiles.find((each) => each.interface === "coin-box")?.name ?? "";
-  const preset = {
-    name,
-    printer: name,
-    address: hostOf(uri),
-    terminal,
-    interface: "coin-box",
-    profile,
-  } as const;
-  return <CopierForm preset={preset} profiles={profiles} done={() => undefined} />;
-}
-
 interface PartProps {
   readonly form: Fields<CopierValues>;
 }
 
 /** Returns the host of a printer's URI, used as the copier's address when both are the same machine. */
-const hostOf = (uri: string): string =>
+export const hostOf = (uri: string): string =>
   URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "";
 
 function LocationFields({ form }: PartProps) {

@@ -2,6 +2,7 @@
 // what was counted. The last step tests that the copier can be locked.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { IconCopy, IconLock } from "@tabler/icons-react";
+import { useEffect } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { type ComparedPart, comparedParts, describeTrial } from "../../../daemon/words/copier-trial.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -13,8 +14,14 @@ type Part = ComparedPart | "stopped";
 const pagesByPart: Readonly<Record<Part, number>> = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 };
 const featureByPart = { color: "color", scan: "scans", a3: "sizes" } as const;
 
+interface Props {
+  readonly copier: CopierView;
+  /** Starts the count at once, and the test of the lock when the count is right. */
+  readonly startsAtOnce?: boolean;
+}
+
 /** Runs the steps of a copier's test, and shows their results and any alarm. */
-export function CopierTrial({ copier }: { readonly copier: CopierView }) {
+export function CopierTrial({ copier, startsAtOnce }: Props) {
   const { say } = useWords();
   const params = { copier: copier.name };
   const run = useApiAction("POST /api/v1/copiers/{copier}/trial", (part: Part) => ({
@@ -24,6 +31,9 @@ export function CopierTrial({ copier }: { readonly copier: CopierView }) {
   const running = run.isPending ? run.variables : undefined;
   const { trial, alarm, counters, control } = copier;
   const isCounted = trial !== undefined && describeTrial(say, "counted", trial).isRight;
+  useEffect(() => {
+    if (startsAtOnce) run.mutate(isCounted ? "stopped" : "counted");
+  }, [startsAtOnce, isCounted, run.mutate]);
   const extraParts = (["color", "scan", "a3"] as const).filter(
     (part) => isCounted && (trial[part] || counters[featureByPart[part]] !== "unknown"),
   );
@@ -45,8 +55,8 @@ export function CopierTrial({ copier }: { readonly copier: CopierView }) {
     <Stack gap="sm" mb="lg">
       {alarm && <Alert color="red">{say(`admin.copier.alarm.${alarm.why}`)}</Alert>}
       <Text fw={550}>{say("admin.copier.trial")}</Text>
-      {!isCounted && <Text size="sm">{say("admin.copier.trial.hint")}</Text>}
-      {control === "none" && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
+      {!isCounted && !running && <Text size="sm">{say("admin.copier.trial.hint")}</Text>}
+      {control === "none" && !running && <Text size="sm">{say("admin.copier.uncharged")}</Text>}
       {comparedParts.map((part) => running !== part && <PartResult key={part} part={part} trial={trial} />)}
       {trial?.locked && running !== "stopped" && (
         <StatusBadge tone="ready">{say("admin.copier.lock.right", { n: trial.runsOn ?? 0 })}</StatusBadge>
@@ -57,16 +67,16 @@ export function CopierTrial({ copier }: { readonly copier: CopierView }) {
       <Group gap="xs">
         {renderButton("counted", say("admin.copier.trial.start"), isCounted)}
         {extraParts.map((part) =>
-          renderButton(part, say(`copier.trial.start.${part}`), trial?.[part] !== undefined),
+          renderButton(part, say(`copier.trial.start.${part}`), startsAtOnce || trial?.[part] !== undefined),
         )}
         {isCounted &&
           copier.interface === "coin-box" &&
           renderButton("stopped", say("admin.copier.lock"), trial.locked === true)}
       </Group>
       {running && (
-        <Text role="status">
+        <Alert role="status">
           {say(running === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${running}`)}
-        </Text>
+        </Alert>
       )}
       <ProblemNotice error={run.error} />
     </Stack>

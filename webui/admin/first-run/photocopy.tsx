@@ -1,13 +1,22 @@
 // Setup wizard step with all that a photocopy without an account needs: a copier that locks, coins and a screen.
-import { Anchor, Button, Skeleton, Stack, Text, Title } from "@mantine/core";
+import { Anchor, Button, Skeleton, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
+import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
+import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi } from "../../shared/api.ts";
+import { CheckboxField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { Link } from "wouter";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { CoinCopierForm } from "../copiers/copier-form.tsx";
+import { hostOf } from "../copiers/copier-form.tsx";
 import { CopierTrial } from "../copiers/copier-trial.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { printersQuery, terminalsQuery } from "../parts/queries.ts";
+import { useConnections } from "../terminals/add-payment-device.tsx";
 import { TerminalScreens } from "../terminals/screens.tsx";
 import { TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
@@ -40,26 +49,74 @@ function Equipment() {
   const printer = printers.find(({ name }) => name === terminal?.printers[0]) ?? printers[0];
   if (!printer) return <Text>{say("first-run.photocopy.no-printer")}</Text>;
   if (!terminal) return <TerminalForm printer={printer.name} done={() => undefined} />;
+  return <CopyPoint printer={printer} terminal={terminal} copier={copier} />;
+}
+
+interface PointProps {
+  readonly printer: PrinterView;
+  readonly terminal: TerminalView;
+  readonly copier: CopierView | undefined;
+}
+
+/** One form installs the copier and the coin acceptor. The trials and the screen then follow by themselves. */
+function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: PointProps) {
+  const { say, printerName } = useWords();
+  const [port, another] = useConnections("cash") ?? [];
+  const acceptor = another || terminal.devices.some(({ kind }) => kind === "cash") ? undefined : port;
+  const form = useFields({ module: "", color, coins: true });
+  const install = useAction(async () => {
+    await callApi("PUT /api/v1/copiers/{copier}", {
+      params: { copier: name },
+      body: {
+        printer: name,
+        address: hostOf(uri),
+        terminal: terminal.name,
+        interface: "coin-box",
+        module: form.values.module.trim(),
+        profile: form.values.color ? "two-lines" : "one-line",
+      },
+    });
+    if (acceptor && form.values.coins)
+      await callApi("POST /api/v1/terminals/{terminal}/devices", {
+        params: { terminal: terminal.name },
+        body: { ...acceptor.body, kind: "cash" },
+      });
+  });
+  if (!copier || install.isPending)
+    return (
+      <Form action={install} maw={560}>
+        <TextField
+          label={say("first-run.photocopy.module")}
+          description={say("first-run.photocopy.module.hint", { printer: printerName(name) })}
+          placeholder="192.168.1.50"
+          {...form.bind("module")}
+          isVerbatim
+          required
+        />
+        <CheckboxField label={say("first-run.photocopy.color")} {...form.bind("color")} />
+        {acceptor && (
+          <CheckboxField
+            label={say("first-run.photocopy.coins")}
+            description={acceptor.label}
+            {...form.bind("coins")}
+          />
+        )}
+        <Text>{say("first-run.photocopy.trial")}</Text>
+        <FormFoot label={say("first-run.photocopy.install")} />
+      </Form>
+    );
+  const isLocked = copier.control === "locked";
   return (
-    <Stack maw={640} gap={0}>
-      <Stack component="section" gap="sm">
-        <Title order={2} size="h4">
-          {say("first-run.photocopy.copier")}
-        </Title>
-        <Hint>{say("first-run.photocopy.copier.hint")}</Hint>
-        {copier ? (
-          <CopierTrial copier={copier} />
-        ) : (
-          <CoinCopierForm profiles={data.profiles} printer={printer} terminal={terminal.name} />
-        )}
-        {data.copiers.length > 0 && (
-          <Anchor component={Link} href="/admin/copiers" size="sm">
-            {say("first-run.photocopy.copier.change")}
-          </Anchor>
-        )}
+    <SimpleGrid cols={{ base: 1, md: 2 }} spacing="xl">
+      <Stack gap={0} mt="xl">
+        <CopierTrial copier={copier} startsAtOnce={!install.isIdle} />
+        <Anchor component={Link} href="/admin/copiers" size="sm">
+          {say("first-run.photocopy.copier.change")}
+        </Anchor>
+        {!terminal.devices.some(({ payment }) => payment) && <ProblemNotice error={install.error} />}
+        {isLocked && <TerminalDevices terminal={terminal} />}
       </Stack>
-      <TerminalDevices terminal={terminal} />
-      <TerminalScreens terminal={terminal.name} />
-    </Stack>
+      {isLocked && <TerminalScreens terminal={terminal.name} bindsAtOnce />}
+    </SimpleGrid>
   );
 }

@@ -57,6 +57,9 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
     (printer: typeof noPrinter) => addPrinter(printer, say("first-run.queue")),
     () => form.reset(),
   );
+  const addAndContinue = form.onSubmit((printer) =>
+    add.mutate(printer, { onSuccess: ({ reached }) => reached && next() }),
+  );
   const { data } = add;
   const isChosen = form.values.uri !== "";
   return (
@@ -71,9 +74,14 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
             {say("first-run.next")}
           </Button>
         ) : (
-          <Button key="add" type="submit" form={formId} loading={add.isPending} disabled={!isChosen}>
-            {say("first-run.printer.add")}
-          </Button>
+          <>
+            <Button variant="default" type="submit" form={formId} disabled={!isChosen || add.isPending}>
+              {say("first-run.printer.add")}
+            </Button>
+            <Button onClick={() => addAndContinue()} loading={add.isPending} disabled={!isChosen}>
+              {say("first-run.printer.add-last")}
+            </Button>
+          </>
         )
       }
     >

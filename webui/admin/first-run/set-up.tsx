@@ -8,6 +8,7 @@ import { callApi, setCsrfToken } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { LanguageChoice } from "../../shared/language-choice.tsx";
+import { toUrlName } from "../../shared/names.ts";
 import { apiQuery, refetchRoute } from "../../shared/queries.ts";
 import { sessionQuery } from "../../shared/session.tsx";
 import { PageSpinner, UnreachableNotice } from "../../shared/states.tsx";
@@ -83,6 +84,8 @@ function FirstAdminStep({ box }: { readonly box: string }) {
 /** Reads the setup code from the URL fragment, where the QR code on the box's screen puts it. */
 const readCodeFromUrl = (): string => /^#code=([\w-]+)$/.exec(location.hash)?.[1] ?? "";
 
+const toLogin = (name: string): string => toUrlName(name.trim().replace(/\s+/g, ".")).toLowerCase();
+
 function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => void }) {
   const { say, language } = useWords();
   const client = useQueryClient();
@@ -99,6 +102,12 @@ function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => v
       done({ code, diskKey: disk?.recoveryKey });
     },
   });
+  // The login follows the name until it is typed over.
+  const changeName = (name: string): void =>
+    form.setValues({
+      name,
+      ...(form.values.login === toLogin(form.values.name) && { login: toLogin(name) }),
+    });
   const bindField = (field: keyof typeof form.values) => ({
     ...form.bind(field),
     required: true,
@@ -115,7 +124,7 @@ function FirstAdminForm({ done }: { readonly done: (secrets: SecretsToNote) => v
         spellCheck={false}
         {...bindField("code")}
       />
-      <TextField label={say("setup.name")} autoComplete="name" {...bindField("name")} />
+      <TextField label={say("setup.name")} autoComplete="name" {...bindField("name")} change={changeName} />
       <TextField label={say("sign-in.login")} autoComplete="username" isVerbatim {...bindField("login")} />
       <PasswordField label={say("setup.password")} {...newPasswordProps} {...bindField("password")} />
       <FormFoot label={say("setup.begin")} w="fit-content" row={false} />

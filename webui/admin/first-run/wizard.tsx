@@ -64,9 +64,9 @@ export function SetupWizard() {
   return <CurrentStep kind={place.kind} run={run} current={current} done={done} />;
 }
 
-/** A library gets its till with the presets of the first step. */
+/** A library gets its till with the presets of the first step. Its patrons need no mail, so that can wait. */
 const listSteps = (kind: PlaceKind): StepName[] =>
-  firstStepsOf(kind).filter((name) => name !== "payment" || kind !== "library");
+  firstStepsOf(kind).filter((name) => kind !== "library" || (name !== "payment" && name !== "mail"));
 
 interface ProgressProps {
   readonly kind: PlaceKind;
@@ -85,9 +85,9 @@ function CurrentStep({ run, kind, current, done }: ProgressProps & { readonly ru
       ? chosen
       : { kind, payers: placePresets[kind].payers };
   const steps = listSteps(choice.kind);
-  // The step that this kind does without still opens by its address, in the place of the other.
-  const index = steps.includes(current) ? steps.indexOf(current) : stepNames.indexOf("person");
-  const [previous, following] = [steps[index - 1], steps[index + 1]];
+  // A step that this kind does without still opens by its address.
+  const index = steps.findIndex((name) => stepNames.indexOf(name) >= stepNames.indexOf(current));
+  const [previous, following] = [steps[index - 1], steps[steps[index] === current ? index + 1 : index]];
   const advance = useApiAction(
     "PUT /api/v1/first-run",
     (step: StepName | "done") => ({ body: { step } }),

@@ -73,7 +73,7 @@ const simulatedDrivers: Partial<Record<PaymentKind, string>> = {
 };
 
 /** Lists where a device of this kind may be, the likeliest first. Undefined until the box has answered. */
-function useConnections(kind: PaymentKind): readonly Connection[] | undefined {
+export function useConnections(kind: PaymentKind): readonly Connection[] | undefined {
   const { say } = useWords();
   const { data } = useQuery(pluggedInDevicesQuery);
   if (!data) return undefined;

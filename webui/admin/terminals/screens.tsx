@@ -1,7 +1,9 @@
 // Lists the screens paired with a terminal. The pairing URL is shown only once, because any browser that
 // opens it acts as that terminal.
-import { Alert, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
+import { Alert, Box, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
 import { IconDeviceTablet } from "@tabler/icons-react";
+import { useEffect } from "react";
+import Code from "../../shared/qr-code.tsx";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
@@ -9,7 +11,13 @@ import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-export function TerminalScreens({ terminal }: { readonly terminal: string }) {
+interface Props {
+  readonly terminal: string;
+  /** Shows the address for a first screen without being asked. */
+  readonly bindsAtOnce?: boolean;
+}
+
+export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
   const { say, when } = useWords();
   const params = { terminal };
   const { data } = useApi("GET /api/v1/terminals/{terminal}/screens", { params });
@@ -17,6 +25,10 @@ export function TerminalScreens({ terminal }: { readonly terminal: string }) {
   const unbind = useApiAction("DELETE /api/v1/terminals/{terminal}/screens/{screen}", (screen: string) => ({
     params: { terminal, screen },
   }));
+  const isDue = bindsAtOnce && bind.isIdle && data?.screens.length === 0;
+  useEffect(() => {
+    if (isDue) bind.mutate();
+  }, [isDue, bind.mutate]);
   return (
     <Stack mt="xl" component="section" gap="sm">
       <Title order={2} size="h4">
@@ -42,13 +54,16 @@ export function TerminalScreens({ terminal }: { readonly terminal: string }) {
         >
           <Stack gap="xs">
             <Text size="sm">{say("admin.screens.address.hint")}</Text>
+            <Box w={144}>
+              <Code text={bind.data.address} label={say("admin.screens.address")} />
+            </Box>
             <CopyField label={say("admin.screens.address.label")} value={bind.data.address} />
           </Stack>
         </Alert>
       )}
       <ProblemNotice error={bind.error ?? unbind.error} />
       <Group>
-        <ActionButton action={bind} variant="filled">
+        <ActionButton action={bind} variant={data?.screens.length ? "default" : "filled"}>
           {say("admin.screens.bind")}
         </ActionButton>
       </Group>
