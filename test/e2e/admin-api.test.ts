@@ -16,7 +16,8 @@ test("the French API reference can be searched, opened and its example copied", 
 }, async (t) => {
   const { box } = await startHall(t);
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
-  await openConsolePage(page, "Réglages", "API");
+  await openConsolePage(page, "Réglages", "Avancé");
+  await page.getByRole("link", { name: "Appels" }).click();
   await page.getByRole("heading", { level: 1, name: "API" }).waitFor();
   await page.getByRole("heading", { level: 2, name: "Les personnes et leur crédit" }).waitFor();
   await picture("admin-api");

@@ -150,11 +150,12 @@ test("starting a school year needs a second administrator's approval, and can be
   timeout,
 }, async (t) => {
   const { box } = await shared();
-  const window = await consoleOn("/admin/approvals");
+  const window = await consoleOn("/admin/security");
   const page = window.page;
   const pictures = picturesIn(window);
   await page.getByLabel("Personnes au-delà de").fill("2");
   await page.getByRole("button", { name: "Enregistrer les limites" }).click();
+  await page.getByRole("link", { name: "Voir les demandes" }).click();
   await page.getByText("Rien à approuver.").waitFor();
 
   await moveTo(page, "/admin/school-year");
@@ -181,7 +182,7 @@ test("starting a school year needs a second administrator's approval, and can be
   await moveTo(page, "/admin/school-year");
   await page.getByRole("button", { name: "Annuler" }).waitFor();
   await pictures("school-year-past");
-  await moveTo(page, "/admin/privacy");
+  await moveTo(page, "/admin/security");
   await page.getByRole("link", { name: "PDF : Déclaration d'accessibilité" }).waitFor();
   await pictures("papers");
 });

@@ -20,11 +20,12 @@ test("an administrator shortens how long titles are kept, downloads a person's d
 }, async () => {
   const { box } = await shared();
   const { page, picture, assertAccessible: accessible } = await consoleOn("/admin/privacy");
+  await page.getByRole("button", { name: /Titres des documents/ }).click();
   await page.getByLabel("Titres des documents").fill("7");
   await picture("admin-privacy");
   await accessible();
-  await page.getByRole("button", { name: "Enregistrer" }).click();
-  await page.getByText("Les données plus anciennes sont supprimées sous 6 heures.").waitFor();
+  await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
+  await page.getByText(/^7\sjours$/).waitFor();
   assert.equal((await box.client.call("GET /api/v1/privacy", {})).titles, 7);
   const papers = [
     ["Déclaration d'accessibilité", "État de conformité : non conforme"],

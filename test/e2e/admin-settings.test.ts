@@ -26,7 +26,7 @@ test("the settings page searches, validates and saves settings, which apply afte
   await page.getByLabel("Chercher un réglage").fill("e");
   await page.getByText("À modifier dans quoin.yaml:4.").waitFor();
   await page.getByLabel("Chercher un réglage").fill("duree garde");
-  await page.getByRole("link", { name: /^Modifier\s: Durée de garde$/ }).waitFor();
+  await page.getByRole("link", { name: "Durée de garde", exact: true }).waitFor();
   await page.goto(`${box.ready.http}/admin/settings?q=spool.holdHours`);
   await page.locator('[data-setting="spool.holdHours"] input:focus').fill("demain");
   await page.reload();
@@ -47,8 +47,12 @@ test("the settings page searches, validates and saves settings, which apply afte
   await picture("admin-settings-conflict");
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
   await page.getByText("modifié par Odile Marchand").waitFor();
+  await moveTo(page, "/admin/settings/advanced");
   await page.getByRole("button", { name: "Redémarrer maintenant" }).click();
   await page.getByText("Prend effet après un redémarrage").waitFor({ state: "detached" });
+  await moveTo(page, "/admin/security");
+  await page.locator("#roles").getByRole("link", { name: "Odile Marchand" }).waitFor();
+  assert.equal(await page.locator("#roles").getByRole("link").count(), 1);
   await picture("admin-settings-saved");
   if (isSweep) await accessible();
   await page.getByRole("link", { name: /^Modifier\s: Durée de garde$/ }).click();
@@ -133,9 +137,12 @@ test("/admin/system redirects to the box's console page, whose heading shows the
   await page.getByText(/^Démarré, en version/).waitFor();
   await picture("admin-box");
   await assertAccessible();
+  await page.getByRole("link", { name: "Renommer le boîtier" }).click();
   await page.getByRole("link", { name: /^Modifier\s: Nom du boîtier/ }).click();
   await page.getByLabel("Nom du boîtier", { exact: true }).fill("annexe");
   await page.getByRole("button", { name: "Enregistrer", exact: true }).click();
+  await page.locator('[data-setting="box.name"]').getByText("annexe").waitFor();
+  await moveTo(page, "/admin/system");
   await page.getByRole("heading", { level: 1, name: "annexe" }).waitFor();
   await page.setViewportSize(sizes.phone);
   await page.emulateMedia({ colorScheme: "dark" });

@@ -112,7 +112,11 @@ test("the console lists who prints without TLS, disables plain IPP and warns bef
     .waitFor();
   await pictures("plain-printing");
   await assertAccessible();
-  await page.getByRole("button", { name: "Refuse unencrypted IPP" }).click();
+  await page.locator("#plain").getByRole("link", { name: "Open the setting" }).click();
+  await page.getByRole("switch").click();
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await page.getByRole("switch").waitFor({ state: "detached" });
+  await page.goBack();
   await page.getByText("Unencrypted IPP is refused.").waitFor();
   assert.equal((await print(box, "amelie", false)).http, 426);
 

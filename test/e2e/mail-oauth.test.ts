@@ -93,8 +93,12 @@ test("mail is sent and received after connecting Microsoft 365 in the console, o
   assert.ok(!JSON.stringify(await client.call("GET /api/v1/mail", {})).includes(application.secret));
 
   // With the provider's verdict, no name server is asked about the sender.
-  await page.getByRole("switch", { name: "Se fier à Microsoft 365" }).click();
-  await page.getByRole("switch", { checked: true }).waitFor({ state: "attached" });
+  await page.getByRole("link", { name: "Ouvrir le réglage" }).click();
+  const trusted = page.getByRole("textbox", { name: "Messagerie qui garantit l'expéditeur" });
+  await trusted.fill("microsoft");
+  await trusted.press("Enter");
+  await trusted.waitFor({ state: "detached" });
+  await page.goBack();
   const fields = ["X-MS-Exchange-Organization-AuthAs: Internal"];
   await dovecot.deliver(mailWith(attachedPart("Essay.pdf", "application/pdf", blankLast()), { fields }));
   // A change of the mailbox's settings starts the next poll.

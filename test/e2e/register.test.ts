@@ -17,7 +17,7 @@ test("a student creates an account with a code sent by mail", { skip, timeout },
     page,
     picture,
     assertAccessible: accessible,
-  } = await openConsole(t, box, {}, "/admin/mail?open=server");
+  } = await openConsole(t, box, {}, "/admin/mail?settings=mail");
   await page.getByLabel("Serveur de messagerie", { exact: true }).fill("127.0.0.1");
   await page.getByLabel("Port du serveur de messagerie").fill(String(server.port));
   await page.getByLabel("Adresse d'expéditeur").fill("print@school.example");

@@ -60,7 +60,7 @@ test("the site's CA is trusted for webhooks, mail and directories until it is re
 
   const { page, picture } = await openConsole(t, box);
   await page.goto(`${box.ready.http.replace(/\/$/, "")}/admin/network`);
-  const part = page.getByRole("region", { name: "Votre autorité de certification" });
+  const part = page.locator("#authority");
   const input = part.locator("input[type=file]");
   await input.setInputFiles(file("ca.pem", Buffer.from(`${authority.key}${authority.chain}`)));
   await part.getByText(/sans clé privée/).waitFor();

@@ -3,16 +3,18 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
-import { settings } from "../../config/index.ts";
+import { formatSettingValue, settings } from "../../config/index.ts";
+import { parse } from "yaml";
 import { en } from "../../daemon/words/en.ts";
 import { settings as frenchSettings } from "../../daemon/words/fr/settings.ts";
 import { loadConsoleModule, loadConsolePages } from "./console-pages.ts";
 
 const { pages, findFix } = await loadConsolePages();
-const { settingGroups } = await loadConsoleModule<{ settingGroups: Record<string, { names: string[] }> }>(
-  "parts/setting-groups.ts",
-);
-const { settingLinks, findRefusalLink } = await loadConsoleModule<{
+const { settingGroups } = await loadConsoleModule<{
+  settingGroups: Record<string, { at: string; names: string[] }>;
+}>("parts/setting-groups.ts");
+const { settingLinks, findRefusalLink, findMovedSetting } = await loadConsoleModule<{
+  findMovedSetting: (query: URLSearchParams) => string | undefined;
   settingLinks: Record<string, string>;
   findRefusalLink: (code: string, facts: object) => string | undefined;
 }>("parts/setting-links.ts");
@@ -64,8 +66,6 @@ const exempt = [
   /^(adding|trust)\.|^(discovery\.no-printer|refused\.cloud-not-told)$/, // They mean the settings of another device.
   /^mail\.(remedy|state)/, // They appear on the mail page, or in a finding that leads there.
   /^(service\.|papers\.hint$|backup\.)/, // They describe the settings and ask for no change.
-  // These speak of the approvals that a colleague finds under Settings, not of a setting.
-  /^refused\.approval-/,
   // The clock of another box is set on that box's own console.
   /^cluster\.box\.(ahead|late)$/,
 ];
@@ -113,6 +113,55 @@ const find = (text: string, language = "fr"): string[] =>
     at.replace("/admin/", ""),
   );
 
+test("the search and the old address of each setting lead to its one place, which is a page of the console", () => {
+  for (const [group, { at, names: placed }] of Object.entries(settingGroups)) {
+    assert.ok(
+      pages.some((page) => page.at === at),
+      at,
+    );
+    for (const { name, label } of labelled.filter((each) => placed.includes(each.name))) {
+      const url = `${at}?settings=${group}&setting=${name}`;
+      const found = find(label).filter((each) => each.endsWith(`&setting=${name}`));
+      assert.deepEqual(found, [url.replace("/admin/", "")], label);
+      assert.equal(
+        findMovedSetting(new URLSearchParams({ group: "general", setting: name, box: "b2" })),
+        `${url}&of=b2`,
+      );
+    }
+  }
+});
+
+test("after the first run, no page has a second form for a setting", () => {
+  const cwd = join(import.meta.dirname, "../../webui/admin");
+  const args = [
+    "-rlE",
+    "PATCH /api/v1/settings|/settings-form",
+    "--exclude-dir=first-run",
+    "--exclude-dir=parts",
+    ".",
+  ];
+  assert.deepEqual(execFileSync("grep", args, { cwd, encoding: "utf8" }).trim().split("\n").sort(), [
+    "./network/encryption-offer.tsx", // One button that mends a finding.
+    "./network/network-authority.tsx", // This setting's only form, which takes files.
+    "./sign-in/recovery-code.tsx", // A question of the first run.
+  ]);
+});
+
+test("a list is shown and typed with commas, and roles in the reader's language", async () => {
+  type Convert = (setting: object, text: string, language: string) => string;
+  const { toTypedText, toApiText } =
+    await loadConsoleModule<Record<"toTypedText" | "toApiText", Convert>>("parts/setting-lists.ts");
+  const lists = [
+    ["mail.anomalies", ["technician", "o'neil@site.example"], "Technicien, o'neil@site.example"],
+    ["network.withoutProxy", ["*.site.example", "fd00::/8"], "*.site.example, fd00::/8"],
+  ] as const;
+  for (const [name, items, typed] of lists) {
+    const setting = { name, kind: "list" } as const;
+    assert.equal(toTypedText(setting, formatSettingValue(items, setting), "fr"), typed);
+    assert.deepEqual(parse(toApiText(setting, `${typed},\n`, "fr")), items);
+  }
+});
+
 /** What people type, by the address that must come first. */
 const firstResults: Readonly<Record<string, string>> = {
   quotas: "quota, QUOTAS, pages offertes, free pages",
@@ -126,7 +175,6 @@ const firstResults: Readonly<Record<string, string>> = {
   "?tab=limits": "pages restantes, more pages",
   "?tab=settings&edit=name": "renommer, rename",
   "school-year": "rentrée, passage de classe, school year",
-  locks: "compte bloqué, locked",
   "closed-months": "facture, invoices",
   jobs: "annuler une impression, cancel a print",
   "reports/departments?report=costs": "statistiques, dépenses, spending",
@@ -144,13 +192,13 @@ const firstResults: Readonly<Record<string, string>> = {
   prices: "tarifs, prix, prices",
   sources: "ldap, annuaire, active directory",
   certificate: "certificat, https",
-  privacy: "rgpd, gdpr",
+  security: "rgpd, gdpr, compte bloqué, locked",
   "cash-desk": "espèces, caisse, cash, reçu, chèque, receipt",
   copiers: "photocopies",
   system: "mises à jour, updates",
   "settings?settings=guests": "invités, visitors",
   "sign-in?settings=sign-in&setting=people.secondFactor": "double authentification, 2FA",
-  "privacy?settings=documents&setting=spool.holdHours": "duree de garde, spool.holdHours",
+  "security?settings=documents&setting=spool.holdHours": "duree de garde, spool.holdHours",
 };
 
 test("everyday search words rank the right page, setting or action first, in both languages", () => {
@@ -165,7 +213,7 @@ test("everyday search words rank the right page, setting or action first, in bot
 
 test("searching the console for `badge` also finds the terminals page, and for `mot de passe` the sign-in and lockout pages", () => {
   assert.ok(find("badge").includes("terminals"));
-  for (const page of ["sign-in", "locks"]) assert.ok(find("mot de passe").includes(page), page);
+  for (const page of ["sign-in", "security"]) assert.ok(find("mot de passe").includes(page), page);
 });
 
 test("the console's search reads the text after an action such as `Change a password:` as a user's name", () => {

@@ -5,6 +5,9 @@ import { basePath, listReportsOf, reportUrl, tabNames } from "./reports/report-a
 type NewAddress = string | ((query: URLSearchParams) => string);
 
 const movedPages: Readonly<Record<string, NewAddress>> = {
+  "/admin/privacy": "/admin/security#privacy",
+  "/admin/locks": "/admin/security#locks",
+  "/admin/library": "/admin/settings?settings=library",
   "/admin/jobs/printing": "/admin/jobs",
   "/admin/jobs/unclaimed": "/admin/jobs/review",
   "/admin/jobs/fields": "/admin/rules#fields",

@@ -32,12 +32,11 @@ import { printRoomPages } from "./print-room/pages.tsx";
 import { printServerPages } from "./print-servers/pages.tsx";
 import { printerRecords } from "./printer-page/pages.tsx";
 import { pricePages, printerPages, queuePages } from "./printers/pages.tsx";
-import { privacyPages } from "./privacy/pages.tsx";
 import { closedMonthPages, reportEntries } from "./reports/pages.tsx";
 import { scanPages } from "./scans/pages.tsx";
 import { signInPages } from "./sign-in/pages.tsx";
 import { aboutPages, logPages, servicePages } from "./diagnosis/pages.tsx";
-import { advancedPages, establishmentPages } from "./settings/pages.tsx";
+import { advancedPages, establishmentPages, securityPages } from "./settings/pages.tsx";
 import { listPages } from "./lists/pages.tsx";
 import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
@@ -108,14 +107,14 @@ const menu: readonly MenuHead[] = [
     key: "menu.settings",
     Icon: IconAdjustmentsHorizontal,
     tabs: [
-      { key: "admin.page.establishment", segments: [...establishmentPages, ...sitePages] },
+      { key: "admin.page.establishment", segments: establishmentPages, linked: sitePages },
       {
         key: "menu.services",
         segments: servicePages,
         linked: [...mailPages, ...signInPages, ...networkPages, ...backupPages, ...paymentContractPages],
       },
-      { key: "menu.security", segments: [...privacyPages, ...approvalPages] },
-      { key: "menu.advanced", segments: [...advancedPages, ...apiPages, ...logPages, ...aboutPages] },
+      { key: "admin.page.security", segments: securityPages, linked: approvalPages },
+      { key: "menu.advanced", segments: advancedPages, linked: [...apiPages, ...logPages, ...aboutPages] },
     ],
   },
 ];

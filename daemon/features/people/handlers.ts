@@ -263,13 +263,21 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     if (isRefusal(unit)) return unit;
     const { cannotPrint, quotaUsedUp, guests } = query;
     const search = { words: paging.words, guests, ...unit };
-    const among =
+    const hindered =
       cannotPrint || quotaUsedUp
         ? await finishInTurns(
             context.accounting.query({ name: "hindered-people", cannotPrint, quotaUsedUp, ...search }),
             signal,
           )
         : undefined;
+    const among = query.withRole
+      ? new Set(
+          context.accounting
+            .query({ name: "role-holders" })
+            .map(({ id }) => id)
+            .filter((id) => hindered?.has(id) ?? true),
+        )
+      : hindered;
     const { users, total, next } = context.accounting.query({
       name: "people",
       ...paging,

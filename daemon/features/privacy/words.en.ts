@@ -1,9 +1,6 @@
 // English texts for personal data: retention periods, a user's data export, and erasure.
 
 export const privacy = {
-  "admin.page.privacy": "Personal data",
-  "menu.privacy": "Privacy",
-  "privacy.hint": "What this system keeps about people, and for how long.",
   "privacy.kept": "Kept for",
   "privacy.titles": "Document titles",
   "privacy.titles.hint": "In everyone's print history.",
@@ -19,16 +16,12 @@ export const privacy = {
   "privacy.for-days": { one: "{n} day", other: "{n} days" },
   "privacy.leavers": "People who left, without credit",
   "privacy.leavers.kept": "as long as the print history, 90 days at least",
-  "privacy.documents": "Documents",
-  "privacy.documents.kept": "until printed or deleted",
   "privacy.scans": "Scans",
-  "privacy.scans.kept": "14 days, unless set otherwise",
   "privacy.sessions": "Signed-in browsers",
   "privacy.sessions.kept": "30 days at most",
   "privacy.secrets": "Card numbers, codes, passwords",
   "privacy.secrets.kept": "never in readable form",
-  "privacy.save": "Save",
-  "privacy.saved": "Saved. Older data is deleted within 6 hours.",
+  "privacy.sweep": "Older data is deleted within 6 hours.",
   "privacy.clear": "{n} older ledger lines",
   "privacy.clear.hint":
     "Lines up to {day} were written by an earlier version. Names in them can't be deleted yet.",

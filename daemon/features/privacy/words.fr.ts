@@ -4,9 +4,6 @@ import type { Translation } from "../../words/shape.ts";
 import type { privacy as english } from "./words.en.ts";
 
 export const privacy: Translation<typeof english> = {
-  "admin.page.privacy": "Données personnelles",
-  "menu.privacy": "Vie privée",
-  "privacy.hint": "Les données conservées sur les personnes, et leur durée.",
   "privacy.kept": "Durée de conservation",
   "privacy.titles": "Titres des documents",
   "privacy.titles.hint": "Dans l'historique de chacun.",
@@ -22,16 +19,12 @@ export const privacy: Translation<typeof english> = {
   "privacy.for-days": { one: "{n} jour", other: "{n} jours" },
   "privacy.leavers": "Personnes parties, sans crédit",
   "privacy.leavers.kept": "comme l'historique, 90 jours au moins",
-  "privacy.documents": "Documents",
-  "privacy.documents.kept": "jusqu'à l'impression ou la suppression",
   "privacy.scans": "Numérisations",
-  "privacy.scans.kept": "14 jours, sauf réglage contraire",
   "privacy.sessions": "Navigateurs connectés",
   "privacy.sessions.kept": "30 jours au plus",
   "privacy.secrets": "Numéros de carte, codes, mots de passe",
   "privacy.secrets.kept": "jamais sous forme lisible",
-  "privacy.save": "Enregistrer",
-  "privacy.saved": "Enregistré. Les données plus anciennes sont supprimées sous 6 heures.",
+  "privacy.sweep": "Les données plus anciennes sont supprimées sous 6 heures.",
   "privacy.clear": "{n} anciennes écritures",
   "privacy.clear.hint":
     "Les écritures jusqu'au {day} datent d'une version antérieure. Leurs noms ne peuvent pas encore être supprimés.",

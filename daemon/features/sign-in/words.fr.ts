@@ -7,11 +7,9 @@ export const signIn: Translation<typeof english> = {
   "thing.provider": "service de connexion",
 
   "thing.lock": "blocage",
-  "admin.page.locks": "Blocages",
   "menu.locks": "Blocages",
   "locks.hint": "Après trop d'erreurs. Chaque blocage se lève tout seul.",
   "locks.none": "Rien n'est bloqué.",
-  "locks.none.hint": "Les personnes et les terminaux bloqués apparaissent ici.",
   "locks.what": "Trop d'essais",
   "locks.until": "Jusqu'à",
   "locks.locked-until": "Blocage jusqu'à {until}",
@@ -56,10 +54,7 @@ export const signIn: Translation<typeof english> = {
   "refused.patron-without-pin": "Aucun PIN ne protège cette carte. Demandez-en un à l'accueil.",
   "sign-in.library-card":
     "Avec une carte de bibliothèque, l'identifiant est son numéro et le mot de passe son PIN.",
-  "admin.page.library": "Système de bibliothèque",
-  "admin.fix.library": "Tester la connexion",
   "patrons.hint": "Demandez un compte SIP2 à qui gère votre catalogue, comme pour un automate de prêt.",
-  "patrons.saved": "Connexion enregistrée",
   "cli.help.library": "Le système de bibliothèque qui vérifie les cartes, par SIP2",
   "cli.help.library.set": "Règle son adresse, le compte et les blocages",
   "cli.help.library.show": "Affiche ses réglages",
@@ -116,7 +111,6 @@ export const signIn: Translation<typeof english> = {
   "sign-in.code.hint": "Téléphone perdu ? Tapez un code de secours.",
   "sign-in.again": "Recommencer",
 
-  "menu.sign-in": "Connexion",
   "admin.page.sign-in": "Services de connexion",
   "services.hint": "Chacun se connecte avec le compte qu'il a déjà.",
   "services.none": "Aucun service de connexion.",

@@ -141,7 +141,6 @@ export const labels = {
   "menu.cluster": "Cluster",
   "menu.settings": "Settings",
   "menu.services": "Services",
-  "menu.security": "Security",
 
   "review.no-count": "The printer didn't count the pages. The announced price was charged.",
   "review.more-than-sent": "The printer counted too many pages. The announced price was charged.",

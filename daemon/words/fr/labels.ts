@@ -144,7 +144,6 @@ export const labels: Translation<typeof english> = {
   "menu.cluster": "Ensemble",
   "menu.settings": "Réglages",
   "menu.services": "Services",
-  "menu.security": "Sécurité",
 
   "review.no-count": "L'imprimante n'a pas compté les pages. Le prix annoncé a été débité.",
   "review.more-than-sent": "L'imprimante a compté trop de pages. Le prix annoncé a été débité.",

@@ -24,7 +24,7 @@ test("an observer's console settles a difference and changes another box's setti
   await page.getByRole("button", { name: "Appliquer à tous" }).click();
   await until(async () => (await read("paper.source")) === "Filed", "the site to take the value");
 
-  await page.goto(`${address}?group=log`);
+  await page.goto(`${address}?settings=log`);
   await page.getByLabel("Boîtier", { exact: true }).selectOption({ label: "box1" });
   const row = page.locator('[data-setting="log.level"]');
   await row.getByRole("link").click();

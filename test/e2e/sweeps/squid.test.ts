@@ -131,14 +131,16 @@ test("behind Squid, each refusal is named, and a directory is read with the pass
   await assertRefused(/a sign-in that the box can't do \(NTLM\)/);
 
   const { page, picture, assertAccessible } = await openConsole(t, box, { language: "en" }, "/admin/network");
-  await page.getByLabel("Address of the proxy").fill(inspecting);
+  await page.getByRole("link", { name: "Proxy to the internet" }).click();
+  await page.getByRole("dialog").getByLabel("Proxy", { exact: true }).fill(inspecting);
   await page.getByLabel("Password at the proxy").fill(password);
-  await page.getByRole("button", { name: "Save the proxy" }).click();
+  await page.getByRole("button", { name: "Save", exact: true }).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await page.goBack();
   await page.getByText(inspecting, { exact: true }).waitFor();
   await page.getByRole("button", { name: "Try it: Proxy" }).click();
   await page.getByText("the box reaches login.microsoftonline.com").waitFor();
   await assertAccessible();
-  await page.getByLabel("Address of the proxy").scrollIntoViewIfNeeded();
   await picture("admin-network-proxy");
   await page.setViewportSize(sizes.phone);
   await page.getByRole("cell", { name: "login.microsoftonline.com" }).scrollIntoViewIfNeeded();

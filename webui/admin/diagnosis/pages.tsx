@@ -10,7 +10,7 @@ export const servicePages: readonly ConsolePage[] = [
     help: "settings#services",
     fixes: [
       {
-        codes: ["settings-wait", "zone-differs", "settings-undone", "test-failed"],
+        codes: ["settings-wait", "settings-undone", "test-failed"],
         label: "admin.fix.settings",
       },
     ],

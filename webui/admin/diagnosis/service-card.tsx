@@ -1,5 +1,5 @@
 // The card of one service: its state, three facts, and its test.
-import { Anchor, Button, Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import {
   IconAddressBook,
   IconArchive,
@@ -25,8 +25,9 @@ import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { findSettingLink } from "../parts/setting-links.ts";
 import { settingGroupUrl, settingUrl, thisBoxUrl } from "../parts/urls.ts";
-import classes from "./services.module.css";
-import { Glyph } from "../parts/marks.tsx";
+import { Facts } from "../parts/facts.tsx";
+import { SettingGroupLink } from "../parts/setting-link.tsx";
+import { TaskCard, TaskLink } from "../parts/task-card.tsx";
 
 interface ServicePlace {
   readonly Icon: typeof IconMail;
@@ -39,7 +40,7 @@ export const servicePlaces: Readonly<Record<ServiceName, ServicePlace>> = {
   mail: { Icon: IconMail, at: "/admin/mail" },
   directory: { Icon: IconAddressBook, at: "/admin/sources", turnOnAt: "/admin/sources?add=1" },
   "sign-in": { Icon: IconKey, at: "/admin/sign-in" },
-  library: { Icon: IconBarcode, at: "/admin/library" },
+  library: { Icon: IconBarcode, at: settingGroupUrl("library") },
   payment: {
     Icon: IconCreditCard,
     at: "/admin/payments/contracts",
@@ -74,37 +75,37 @@ export function ServiceCard({
     (findSettingLink(`doctor.${finding.code}`) ??
       (finding.code.startsWith("certificate-") ? "/admin/certificate" : at));
   return (
-    <article className={classes.card} data-state={state} aria-labelledby={`service-${name}`}>
-      <div className={classes.head}>
-        <Glyph Icon={Icon} />
-        <h2 id={`service-${name}`}>{say(`service.${name}`)}</h2>
-        <StatusBadge tone={tones[state]}>{say(`service.state.${state}`)}</StatusBadge>
-      </div>
-      <div className={classes.body}>
-        <Text c={finding ? "inherit" : "dimmed"}>{finding?.sentence ?? say(`service.${name}.what`)}</Text>
-        <ServiceFacts service={service} />
-        <ProblemNotice error={trial.error} />
-      </div>
-      <div className={classes.foot}>
-        {fix && fix !== at && (
-          <Button component={Link} href={fix} size="xs" variant="default">
-            {say("service.fix")}
-          </Button>
-        )}
-        {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
-          <ActionButton action={trial} size="xs">
-            {say(`service.${name}.test`)}
-          </ActionButton>
-        )}
-        <Anchor component={Link} href={at} size="sm" fw={500} ml="auto" aria-describedby={`service-${name}`}>
-          {say(fix === at ? "service.fix" : "service.change")}
-        </Anchor>
-      </div>
-    </article>
+    <TaskCard
+      Icon={Icon}
+      title={say(`service.${name}`)}
+      what={finding?.sentence ?? say(`service.${name}.what`)}
+      state={state}
+      badge={<StatusBadge tone={tones[state]}>{say(`service.state.${state}`)}</StatusBadge>}
+      facts={<ServiceFacts service={service} error={trial.error} />}
+    >
+      {fix && fix !== at && (
+        <Button component={Link} href={fix} size="xs" variant="default">
+          {say("service.fix")}
+        </Button>
+      )}
+      {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
+        <ActionButton action={trial} size="xs">
+          {say(`service.${name}.test`)}
+        </ActionButton>
+      )}
+      {(name === "scans" || name === "updates") && <SettingGroupLink group={name} />}
+      <TaskLink at={at} label={say(fix === at ? "service.fix" : "service.change")} />
+    </TaskCard>
   );
 }
 
-function ServiceFacts({ service: { facts, canTest, test } }: { readonly service: ServiceView }) {
+function ServiceFacts({
+  service: { facts, canTest, test },
+  error,
+}: {
+  readonly service: ServiceView;
+  readonly error: unknown;
+}) {
   const { say, language } = useWords();
   const zone = useZone();
   const outcome = test
@@ -113,14 +114,8 @@ function ServiceFacts({ service: { facts, canTest, test } }: { readonly service:
   const shown = canTest ? [...facts.slice(0, 2), { label: say("service.last-test"), text: outcome }] : facts;
   return (
     <>
-      <dl className={classes.facts}>
-        {shown.map(({ label, text }) => (
-          <div key={label}>
-            <dt>{label}</dt>
-            <dd dir="auto">{text}</dd>
-          </div>
-        ))}
-      </dl>
+      <Facts facts={shown.map(({ label, text }) => [label, text])} />
+      <ProblemNotice error={error} />
       <Text size="sm" role="status" c={test?.passed ? "dimmed" : "var(--quoin-danger)"}>
         {test?.sentence}
       </Text>

@@ -1,6 +1,6 @@
-// The first page of the settings: a card for each service that is on, and a line for each that is off.
+// The tab "Services": a card for each service that is on, and a line for each that is off.
 import { Anchor, Skeleton, Text } from "@mantine/core";
-import { IconPlayerPlay, IconLayoutNavbar } from "@tabler/icons-react";
+import { IconPlayerPlay, IconLayoutNavbar, IconPrinter } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link, Redirect, useSearchParams } from "wouter";
 import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
@@ -13,9 +13,10 @@ import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { settingsQuery, slowPollMs } from "../parts/queries.ts";
 import { RestartOffer } from "../parts/restart.tsx";
-import { settingUrl } from "../parts/urls.ts";
+import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
 import { ServiceCard, servicePlaces } from "./service-card.tsx";
-import classes from "./services.module.css";
+import classes from "../parts/task-card.module.css";
+import { QuietLine, TaskCard, TaskLink } from "../parts/task-card.tsx";
 import { type TabTopic, tabTopics } from "../../../daemon/words/place-kinds.ts";
 import { establishmentQuery } from "../../shared/establishment-query.ts";
 import { topicUrls } from "../parts/tab-topics.ts";
@@ -62,6 +63,15 @@ function Services() {
         {on.map((service) => (
           <ServiceCard key={service.name} service={service} test={() => testService(service.name)} />
         ))}
+        {data && (
+          <TaskCard
+            Icon={IconPrinter}
+            title={say("settings.group.printing")}
+            what={say("settings.printing.what")}
+          >
+            <TaskLink at={settingGroupUrl("printing")} label={say("service.change")} />
+          </TaskCard>
+        )}
       </div>
       <ul className={classes.off}>
         {data?.services
@@ -79,24 +89,15 @@ function OffLine({ service: { name } }: { readonly service: ServiceView }) {
   const { say } = useWords();
   const { Icon, at, turnOnAt = at } = servicePlaces[name];
   return (
-    <li>
-      <Icon size={16} aria-hidden />
-      <h2 id={`service-${name}`}>{say(`service.${name}`)}</h2>
-      <Text size="sm" flex={1} visibleFrom="sm">
-        {say(`service.${name}.what`)}
-      </Text>
-      <Text size="sm" ml="auto">
-        {say("service.state.off")}
-      </Text>
-      <Anchor component={Link} href={turnOnAt} size="sm" fw={500} aria-describedby={`service-${name}`}>
-        {say("service.turn-on")}
-      </Anchor>
-    </li>
+    <QuietLine Icon={Icon} title={say(`service.${name}`)} what={say(`service.${name}.what`)}>
+      <Text size="sm">{say("service.state.off")}</Text>
+      <TaskLink at={turnOnAt} label={say("service.turn-on")} />
+    </QuietLine>
   );
 }
 
 /** These tabs come with a service, which has a line of its own. */
-const tabsOfServices: readonly TabTopic[] = ["print-room", "directories", "vouchers"];
+const tabsOfServices: readonly TabTopic[] = ["print-room", "vouchers"];
 
 /** A line for each tab that this kind of place does without, and for each that was switched on by hand. */
 function HiddenTabs() {
@@ -116,25 +117,26 @@ function HiddenTabs() {
   return tabTopics
     .filter((topic) => added.includes(topic) || (hidden.includes(topic) && !tabsOfServices.includes(topic)))
     .map((topic) => (
-      <li key={topic}>
-        <IconLayoutNavbar size={16} aria-hidden />
-        <h2 id={`tab-${topic}`}>
-          <Anchor component={Link} href={topicUrls[topic]} inherit c="inherit">
+      <QuietLine
+        key={topic}
+        Icon={IconLayoutNavbar}
+        title={
+          <Anchor component={Link} href={topicUrls[topic]} id={`tab-${topic}`} inherit c="inherit">
             {say(`place.tab.${topic}`)}
           </Anchor>
-        </h2>
+        }
+      >
         {toggle.variables === topic && <ProblemNotice error={toggle.error} />}
         <Anchor
           component="button"
           size="sm"
           fw={500}
-          ml="auto"
           aria-describedby={`tab-${topic}`}
           disabled={toggle.isPending}
           onClick={() => toggle.mutate(topic)}
         >
           {say(added.includes(topic) ? "place.tabs.hide" : "place.tabs.show")}
         </Anchor>
-      </li>
+      </QuietLine>
     ));
 }

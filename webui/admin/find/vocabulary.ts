@@ -30,9 +30,8 @@ export const otherNames: Readonly<Record<string, string>> = {
     "année scolaire, rentrée, passage de classe, fin d'année, school year, new year, back to school",
   "/admin/sign-in":
     "connexion, mot de passe des annuaires, school password, sso, ent, saml, cas, openid, authentification, sign in, login",
-  "/admin/library": "sip2, sigb, koha, evergreen, carte de bibliothèque, code-barres, library card, barcode",
-  "/admin/locks":
-    "bloqué, débloquer, compte bloqué, verrouillé, mauvais mot de passe, wrong password, locked, locked account, blocked, unlock",
+  [settingGroupUrl("library")]:
+    "sip2, sigb, koha, evergreen, carte de bibliothèque, code-barres, library card, barcode",
   "/admin/who-may-what": "couleur, interdire, autoriser, limite, quota, colour, color, forbid, limit",
   "/admin/quotas": "quota, pages offertes, pages gratuites, plafond, free pages, allowance",
   "/admin/prices": "prix, tarif, coût par page, taux de tva, price, tariff, vat rate",
@@ -61,7 +60,8 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/certificate": "certificat, https, tls, ssl, acme, certificate",
   "/admin/boxes": "boîtier, grappe, cluster, box",
   "/admin/system": "mise à jour, version, disque, mémoire, update, upgrade, disk",
-  "/admin/privacy": "rgpd, vie privée, effacer, conservation, gdpr, privacy, erase",
+  "/admin/security":
+    "bloqué, débloquer, compte bloqué, verrouillé, mauvais mot de passe, wrong password, locked, locked account, blocked, unlock, blocage, rgpd, vie privée, données personnelles, effacer, conservation, rôle, administrateur, seuil des accords, lock-out, gdpr, privacy, personal data, erase, administrator, approval threshold",
   "/admin/log": "journal, erreur, log, error",
   "/admin/api/keys": "jeton, clé, token, key",
   [settingGroupUrl("guests")]: "invité, visiteur, parent, guest, visitor",

@@ -19,7 +19,7 @@ import { RecoveryKey } from "../updates/disk.tsx";
 import classes from "./step.module.css";
 import { HelpLink } from "../../shared/help.tsx";
 import { Mark } from "../../shared/establishment-mark.tsx";
-import { NewRecoveryCode } from "../sign-in/recovery-code.tsx";
+import { NewRecoveryCode, StickChoice } from "../sign-in/recovery-code.tsx";
 import { toFullLanguage } from "../../../daemon/words/index.ts";
 
 /** Query for whether this box still needs its first administrator. */
@@ -69,6 +69,7 @@ function FirstAdminStep({ box }: { readonly box: string }) {
         <>
           <PageHead title={say("recovery.title")} hint={say("recovery.hint")} />
           <NewRecoveryCode code={code} done={() => goOn({ diskKey })} />
+          <StickChoice />
         </>
       )}
       {!code && diskKey && (

@@ -1,9 +1,8 @@
-// Page of large operations that await a second administrator's approval, and of the thresholds above which
+// Page of large operations that await a second administrator's approval, and the thresholds above which
 // approval is needed.
-import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Anchor, Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
@@ -13,6 +12,8 @@ import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
+import { Link } from "wouter";
+import { Form, FormFoot } from "../../shared/form.tsx";
 
 export function ApprovalsPage() {
   const { say } = useWords();
@@ -26,7 +27,6 @@ export function ApprovalsPage() {
         {data?.acts.map((act) => (
           <ApprovalRequest key={act.id} act={act} />
         ))}
-        {data && <ThresholdForm key={`${data.rule.amount} ${data.rule.people}`} {...data.rule} />}
       </Stack>
     </>
   );
@@ -89,6 +89,25 @@ function Thresholds({ amount, people }: { readonly amount: number; readonly peop
   return `${say("approval.amount")} ${amount > 0 ? money(amount) : none} · ${say("approval.people")} ${people > 0 ? count(people) : none}`;
 }
 
+export function ApprovalThresholds() {
+  const { say } = useWords();
+  const { data, error } = useApi("GET /api/v1/approvals");
+  return (
+    <Section
+      title={say("security.approvals")}
+      id="approvals"
+      aside={
+        <Anchor component={Link} href="/admin/approvals">
+          {say("admin.fix.approvals")}
+        </Anchor>
+      }
+    >
+      {data && <ThresholdForm key={`${data.rule.amount} ${data.rule.people}`} {...data.rule} />}
+      <ProblemNotice error={error} />
+    </Section>
+  );
+}
+
 function ThresholdForm(saved: { readonly amount: number; readonly people: number }) {
   const { say } = useWords();
   const form = useFields({
@@ -100,7 +119,7 @@ function ThresholdForm(saved: { readonly amount: number; readonly people: number
     body: { amount: amount ?? 0, people: Number(people) || 0 },
   });
   return (
-    <Section title={say("approval.rule")}>
+    <Form action={save} isReady={amount !== undefined} gap="sm">
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
         <MoneyInput label={say("approval.amount")} first={saved.amount} onAmount={form.set("amount")} />
         <NumberInput
@@ -112,12 +131,7 @@ function ThresholdForm(saved: { readonly amount: number; readonly people: number
         />
       </SimpleGrid>
       <Hint>{say("approval.rule.hint")}</Hint>
-      <Group>
-        <ActionButton action={save} variant="filled" disabled={amount === undefined}>
-          {say("approval.save")}
-        </ActionButton>
-      </Group>
-      <ProblemNotice error={save.error} />
-    </Section>
+      <FormFoot label={say("approval.save")} variant="default" />
+    </Form>
   );
 }

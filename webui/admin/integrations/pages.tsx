@@ -17,7 +17,6 @@ export const apiPages: readonly ConsolePage[] = [
   {
     at: "/admin/api",
     title: "admin.page.api",
-    label: "menu.api.calls",
     permissions: ["settings.change"],
     help: "integrations#api",
     Page: lazySection(() => import("./api-reference/page.tsx").then((file) => file.ApiPage), 640),
@@ -25,7 +24,6 @@ export const apiPages: readonly ConsolePage[] = [
   {
     at: "/admin/api/keys",
     title: "admin.page.api-keys",
-    label: "menu.api.keys",
     permissions: ["settings.change"],
     help: "integrations#keys",
     fixes: [{ codes: ["key-ended", "key-orphaned"], label: "admin.fix.api-keys" }],

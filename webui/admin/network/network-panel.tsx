@@ -1,6 +1,6 @@
 // Shows the box's network and clock, tests each network service, and offers the settings form if the host
 // allows changes.
-import { Alert, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
+import { Alert, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import {
   IconAlertTriangle,
@@ -24,9 +24,9 @@ import { Facts } from "../parts/facts.tsx";
 import { NetworkAuthority } from "./network-authority.tsx";
 import { NetworkForm } from "./network-form.tsx";
 import { networkQuery } from "./queries.ts";
-import { SettingLink } from "../parts/setting-link.tsx";
+import { SettingGroupLink, SettingLink } from "../parts/setting-link.tsx";
 import { NetworkHosts } from "./network-hosts.tsx";
-import { NetworkProxy } from "./network-proxy.tsx";
+import { Section } from "../parts/section.tsx";
 
 /** With `brief`, shows only the address and clock until the user expands the details. */
 export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {
@@ -61,29 +61,27 @@ function Details({ network }: { readonly network: NetworkView }) {
   const { say } = useWords();
   return (
     <>
-      <Part title={say("network.facts")}>
+      <Section title={say("network.facts")}>
         <NetworkFacts network={network} />
+        <SettingGroupLink group="proxy" />
         {!network.mayChange && (
           <Alert color="gray" icon={<IconInfoCircle aria-hidden />}>
             {say("network.fixed.by-system")}
           </Alert>
         )}
-      </Part>
+      </Section>
       {network.mayChange && (
-        <Part title={say("network.how")}>
+        <Section title={say("network.how")}>
           <NetworkForm network={network} />
-        </Part>
+        </Section>
       )}
-      <Part title={say("network.proxy.title")}>
-        <NetworkProxy network={network} />
-      </Part>
-      <Part title={say("network.authority")}>
+      <Section title={say("network.authority")} id="authority">
         <NetworkAuthority network={network} />
-      </Part>
-      <Part title={say("network.hosts")}>
+      </Section>
+      <Section title={say("network.hosts")}>
         <NetworkHosts />
-      </Part>
-      <Part title={say("network.try")}>
+      </Section>
+      <Section title={say("network.try")}>
         <ServiceTest kind="name" label={say("network.try.name")} first="example.org" />
         <ServiceTest
           kind="time"
@@ -110,19 +108,8 @@ function Details({ network }: { readonly network: NetworkView }) {
             </>
           }
         />
-      </Part>
+      </Section>
     </>
-  );
-}
-
-function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <Stack component="section" gap="sm" aria-label={title}>
-      <Title order={2} size="h4">
-        {title}
-      </Title>
-      {children}
-    </Stack>
   );
 }
 

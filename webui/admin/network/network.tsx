@@ -1,11 +1,9 @@
 // Network and time page. It uses the same panel as the setup wizard.
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import classes from "./network.module.css";
 import { NetworkPanel } from "./network-panel.tsx";
-import { Button } from "@mantine/core";
+import { Box, Button } from "@mantine/core";
 import { Link } from "wouter";
-import { settingGroupUrl } from "../parts/urls.ts";
 
 export function NetworkPage() {
   const { say } = useWords();
@@ -15,15 +13,10 @@ export function NetworkPage() {
         <Button component={Link} href="/admin/certificate" variant="default">
           {say("admin.page.certificate")}
         </Button>
-        {(["network", "ports"] as const).map((group) => (
-          <Button key={group} component={Link} href={settingGroupUrl(group)} variant="default">
-            {say(`settings.group.${group}`)}
-          </Button>
-        ))}
       </PageHead>
-      <div className={classes.column}>
+      <Box maw={720}>
         <NetworkPanel />
-      </div>
+      </Box>
     </>
   );
 }

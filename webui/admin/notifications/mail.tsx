@@ -7,8 +7,7 @@ import type { OAuthSetupView } from "../../../daemon/features/notifications/rout
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { SwitchField } from "../../shared/choices.tsx";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -17,8 +16,9 @@ import { OAuthForm } from "./mail-oauth-form.tsx";
 import { MailTrial } from "./mail-trial.tsx";
 import { mailQuery } from "./queries.ts";
 import { SettingGroup } from "../parts/setting-group.tsx";
-import { SettingGroupLink } from "../parts/setting-link.tsx";
+import { SettingGroupLink, SettingLink } from "../parts/setting-link.tsx";
 import { useAddressParams } from "../../shared/address.ts";
+import { Redirect } from "wouter";
 
 const providers = ["microsoft", "google"] as const;
 const providerNames = { microsoft: "source.cloud.entra", google: "source.cloud.google" } as const;
@@ -27,7 +27,9 @@ export function MailPage() {
   const { say } = useWords();
   const aside = useAside();
   const { data: mail, error } = useQuery(mailQuery);
+  const asksForOAuth = useAddressParams().params.get("settings") === "mail-oauth";
   if (error && !mail) return <LoadError error={error} />;
+  if (asksForOAuth && mail?.oauth) return <Redirect to={`/admin/mail?open=${mail.oauth.provider}`} replace />;
   return (
     <>
       <PageHead title={say("admin.page.mail")} />
@@ -38,6 +40,8 @@ export function MailPage() {
           ) : (
             <MailOffer connect={aside.show} />
           )}
+          {/* Where only a fallback server uses OAuth, there is no connection whose form could open. */}
+          {asksForOAuth && <SettingGroup group="mail-oauth" />}
           <Sending servers={mail.servers} mails={mail.mails} queue={mail.queue} />
           <Reading mailbox={mail.mailbox} oauth={mail.oauth} />
           <SettingGroup group="messages" />
@@ -198,27 +202,13 @@ function Reading({
           )}
         </>
       )}
-      {oauth?.mailbox && <TrustSwitch oauth={oauth} />}
+      {oauth?.mailbox && !oauth.trustsSenders && (
+        <Hint>
+          {say("mail.oauth.untrusted", { name: say(providerNames[oauth.provider]) })}
+          <SettingLink after="mail.oauth.untrusted" />
+        </Hint>
+      )}
       <SettingGroupLink group="mail-to-print" />
     </Section>
-  );
-}
-
-function TrustSwitch({ oauth: { provider, trustsSenders } }: { readonly oauth: OAuthSetupView }) {
-  const { say } = useWords();
-  const { mutate, error, isPending } = useApiAction("PATCH /api/v1/settings", (isTrusted: boolean) => ({
-    body: { values: { "mailToPrint.trustedService": isTrusted ? provider : null } },
-  }));
-  return (
-    <>
-      <SwitchField
-        label={say("mail.oauth.trust", { name: say(providerNames[provider]) })}
-        description={say("mail.oauth.trust.hint")}
-        value={trustsSenders}
-        disabled={isPending}
-        change={mutate}
-      />
-      <ProblemNotice error={error} />
-    </>
   );
 }

@@ -15,6 +15,7 @@ import classes from "./setting-group.module.css";
 import { type SettingGroupName, settingGroups } from "./setting-groups.ts";
 import { FixedNote, isFixedSetting } from "./setting-input.tsx";
 import { SettingsForm } from "./settings-form.tsx";
+import { toTypedText } from "./setting-lists.ts";
 
 export function SettingGroup({ group }: { readonly group: SettingGroupName }) {
   const { say } = useWords();
@@ -119,10 +120,13 @@ function SettingRow({ setting, showsScope, editAt }: RowProps) {
 }
 
 function formatValue(
-  { say }: Words,
-  { kind, value, secret, source, options, optionLabels }: SettingView,
+  { say, language }: Words,
+  { name, kind, value, secret, source, options, optionLabels }: SettingView,
 ): string {
   if (secret) return source === "default" ? say("settings.value.default") : "••••••••";
   if (kind === "yes") return say(value === "true" ? "settings.value.yes" : "settings.value.no");
-  return optionLabels?.[options?.indexOf(value) ?? -1] ?? (value || say("settings.value.empty"));
+  return (
+    optionLabels?.[options?.indexOf(value) ?? -1] ??
+    (toTypedText({ name, kind }, value, language) || say("settings.value.empty"))
+  );
 }

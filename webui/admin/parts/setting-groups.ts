@@ -41,7 +41,7 @@ const groups = {
   cluster: { at: "/admin/boxes", names: under("cluster", "address listen standIn") },
 
   paper: { at: "/admin/reports/savings", names: under("paper", "sheetsPerTree source") },
-  documents: { at: "/admin/privacy", isOnPage: true, names: under("spool", "holdHours keepPrintedHours") },
+  documents: { at: "/admin/security", isOnPage: true, names: under("spool", "holdHours keepPrintedHours") },
 
   mail: mailServer("mail"),
   "mail-second": mailServer("mail.second"),

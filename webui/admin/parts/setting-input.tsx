@@ -38,13 +38,14 @@ export function FixedNote({ setting: { name, source, where = "" } }: { readonly 
 const frenchExampleWords: Readonly<Record<string, string>> = {
   print: "impression",
   office: "accueil",
+  technician: "technicien",
 };
 
 /**
  * Removes the quotes or brackets that an example has in the settings file, and translates its made-up names.
  */
 function toFieldExample(example: string, language: string): string {
-  const bare = example.replace(/^"(.*)"$|^\[([\w.@\\, -]+)\]$/, "$1$2");
+  const bare = example.replace(/^"(.*)"$|^\[([\w.@\\/, -]+)\]$/, "$1$2");
   return language === "fr" && bare.includes("site.example")
     ? bare.replace(/\w+/g, (word) => frenchExampleWords[word] ?? word)
     : bare;

@@ -6,6 +6,7 @@ import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "./permissions.tsx";
 import { type SettingGroupName, settingGroups } from "./setting-groups.ts";
 import { findRefusalLink, findSettingLink } from "./setting-links.ts";
+import { wizardUrl } from "./first-steps.ts";
 
 interface GroupLinkProps {
   readonly group: SettingGroupName;
@@ -18,7 +19,8 @@ export function SettingGroupLink({ group, label }: GroupLinkProps) {
   const { say } = useWords();
   const [path] = useLocation();
   const [search] = useSearchParams();
-  const { at } = settingGroups[group];
+  // The first run keeps its step open beneath the drawer.
+  const at = path.startsWith(wizardUrl) ? path : settingGroups[group].at;
   const query = new URLSearchParams({ ...(at === path && Object.fromEntries(search)), settings: group });
   if (!usePermissions()("settings.change")) return null;
   return (

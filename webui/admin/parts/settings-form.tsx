@@ -10,9 +10,10 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton } from "../../shared/form.tsx";
 import { setAnswer } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { type Language, useWords } from "../../shared/words.tsx";
 import { isFixedSetting, SettingInput } from "./setting-input.tsx";
 import { useHostCheck } from "./uncovered-hosts.tsx";
+import { toApiText, toTypedText } from "./setting-lists.ts";
 
 interface Props {
   readonly view: SettingsView;
@@ -33,7 +34,8 @@ type Edits = Readonly<Record<string, string>>;
 const hostSettings = ["names", "network.domains"];
 
 export function SettingsForm({ view, box, names, close }: Props) {
-  const { say } = useWords();
+  const { say, language } = useWords();
+  const show = (setting: SettingView, value = setting.value): string => toTypedText(setting, value, language);
   const { form, edits, save, error, isPending, leave } = useSettingsEdits({ view, box, names, close });
   const hostCheck = useHostCheck(hostSettings.map((name) => edits[name] ?? "").join(" "));
   const errors = new Map(
@@ -50,21 +52,21 @@ export function SettingsForm({ view, box, names, close }: Props) {
   return (
     <Form
       isReady={!shown.every(isFixedSetting)}
-      onSubmit={() => hostCheck.submit(() => save(toChanges(edits, shown)))}
+      onSubmit={() => hostCheck.submit(() => save(toChanges(edits, shown, language)))}
       gap="sm"
       maw={560}
     >
       {shown.map((setting) => (
-        <div key={setting.name}>
+        <div key={setting.name} data-setting={names.length > 1 ? setting.name : undefined}>
           <SettingInput
             setting={setting}
-            value={edits[setting.name] ?? setting.value}
+            value={edits[setting.name] ?? show(setting)}
             change={(text) => form.setFieldValue("edits", { ...edits, [setting.name]: text })}
             error={errors.get(setting.name)}
             autoFocus={setting === first}
           />
           {isConflict && !setting.secret && (
-            <Text size="sm">{say("settings.now", { value: setting.value || say("settings.nothing") })}</Text>
+            <Text size="sm">{say("settings.now", { value: show(setting) || say("settings.nothing") })}</Text>
           )}
         </div>
       ))}
@@ -79,7 +81,9 @@ export function SettingsForm({ view, box, names, close }: Props) {
         </Button>
         {names.length === 1 && first?.source === "box" && (
           <Button variant="subtle" maw="100%" onClick={() => save({ [first.name]: null })}>
-            {say("settings.default", { value: first.default.slice(0, 40) || say("settings.nothing") })}
+            {say("settings.default", {
+              value: show(first, first.default).slice(0, 40) || say("settings.nothing"),
+            })}
           </Button>
         )}
       </Group>
@@ -91,11 +95,18 @@ export function SettingsForm({ view, box, names, close }: Props) {
  * Converts the edits to the request's values. Emptying a setting whose default is empty resets it to the
  * default.
  */
-const toChanges = (edits: Edits, settings: readonly SettingView[]): Record<string, string | null> =>
+const toChanges = (
+  edits: Edits,
+  settings: readonly SettingView[],
+  language: Language,
+): Record<string, string | null> =>
   Object.fromEntries(
-    settings.flatMap(({ name, default: standard }) => {
+    settings.flatMap((setting) => {
+      const { name, default: standard } = setting;
       const text = edits[name];
-      return text === undefined ? [] : [[name, text === "" && standard === "" ? null : text]];
+      return text === undefined
+        ? []
+        : [[name, text === "" && standard === "" ? null : toApiText(setting, text, language)]];
     }),
   );
 
@@ -129,6 +140,8 @@ function useSettingsEdits({ view, box, names, close }: Props) {
         body: { since: since.current, values, ...meant },
       });
       if (!box) setAnswer(client, "GET /api/v1/settings", saved);
+      // The box may now refuse this very page, and then sends the browser to the encrypted one.
+      if (values["listen.plainPages"] === "false" && location.protocol === "http:") location.reload();
     } catch (refusal) {
       // The form now shows what the other person saved, so the next save may replace it.
       if (refusal instanceof Problem && refusal.code === "settings-changed")

@@ -16,6 +16,7 @@ import { Aside } from "./drawer.tsx";
 import { OwnAccountButton } from "./own-account.tsx";
 import { SettingsDrawer } from "./settings-drawer.tsx";
 import classes from "./shell.module.css";
+import { Allowed } from "./permissions.tsx";
 
 interface Props {
   /**
@@ -35,7 +36,7 @@ export function Shell({ menu, search, help, children }: Props) {
   const menuAndFoot = (
     <>
       <nav aria-label={say("admin.menu")}>{menu(close)}</nav>
-      <Foot help={help} />
+      <Foot help={help} close={close} />
     </>
   );
   return (
@@ -65,7 +66,7 @@ export function Shell({ menu, search, help, children }: Props) {
   );
 }
 
-function Foot({ help }: Pick<Props, "help">) {
+function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => void }) {
   const { say } = useWords();
   const signOut = useSignOut();
   return (
@@ -92,6 +93,21 @@ function Foot({ help }: Pick<Props, "help">) {
         <OtherLanguages />
         <HelpLink place={help} />
       </div>
+      <Allowed to="box.see">
+        <Anchor
+          component={Link}
+          href="/admin/about"
+          onClick={close}
+          display="block"
+          size="sm"
+          c="dimmed"
+          ta="right"
+          px={8}
+          py={3}
+        >
+          {say("settings.version")}
+        </Anchor>
+      </Allowed>
     </div>
   );
 }

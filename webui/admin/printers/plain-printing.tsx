@@ -1,10 +1,8 @@
-// Section of the queues page: who still prints without encryption, and the button that closes plain IPP.
-import { Box, Group, Table, Text } from "@mantine/core";
+// Section of the queues page: who still prints without encryption.
+import { Box, Table, Text } from "@mantine/core";
 import type { PlainPrintingView } from "../../../daemon/features/jobs/routes/encryption.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
@@ -22,7 +20,10 @@ export function PlainPrinting() {
         <Text>{say(senders.length === 0 ? "plain.none" : "plain.since", { since: when(data.since) })}</Text>
         {senders.length > 0 && <SenderTable senders={senders} />}
         <Allowed to="settings.change">
-          <PlainIppButton isOpen={open} />
+          <Hint>
+            {open && say("plain.close.hint")}
+            <SettingLink after="plain.close.hint" />
+          </Hint>
         </Allowed>
       </Section>
     </Box>
@@ -64,26 +65,5 @@ function SenderTable({ senders }: Pick<PlainPrintingView, "senders">) {
         </Table.Tbody>
       </Table>
     </Box>
-  );
-}
-
-function PlainIppButton({ isOpen }: { readonly isOpen: boolean }) {
-  const { say } = useWords();
-  const save = useApiAction("PATCH /api/v1/settings", {
-    body: { values: { "listen.plainIpp": String(!isOpen) } },
-  });
-  return (
-    <>
-      {isOpen && (
-        <Hint>
-          {say("plain.close.hint")}
-          <SettingLink after="plain.close.hint" />
-        </Hint>
-      )}
-      <ProblemNotice error={save.error} />
-      <Group>
-        <ActionButton action={save}>{say(isOpen ? "plain.close" : "plain.reopen")}</ActionButton>
-      </Group>
-    </>
   );
 }

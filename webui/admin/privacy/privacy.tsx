@@ -1,22 +1,20 @@
-// Privacy page: shows and sets how long the box keeps each kind of personal data.
-import { Alert, Anchor, Button, Group, List, NumberInput, Skeleton, Stack, Text } from "@mantine/core";
-import { IconDownload } from "@tabler/icons-react";
+// Shows and sets how long the box keeps each kind of personal data.
+import { Alert, Anchor, Group, List, NumberInput, Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { PrivacyView } from "../../../daemon/features/privacy/routes/privacy.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
-import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
 import { maximumOf } from "../../shared/limits.ts";
 import { apiQuery } from "../../shared/queries.ts";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { SettingGroup } from "../parts/setting-group.tsx";
+import { SettingGroupLink } from "../parts/setting-link.tsx";
+import { EditableFact, FactForm, Facts } from "../parts/facts.tsx";
+import { callApi } from "../../shared/api.ts";
+import { DownloadLink } from "../../shared/buttons.tsx";
 
 const kinds = ["titles", "history", "log", "money", "backups"] as const;
-type Days = Partial<Record<(typeof kinds)[number], number>>;
 const maxDays = maximumOf("PATCH /api/v1/privacy", "history");
 
 export const privacyQuery = apiQuery("GET /api/v1/privacy");
@@ -25,69 +23,53 @@ export const privacyQuery = apiQuery("GET /api/v1/privacy");
  * Shows the retention periods, any ledger rows that still hold names in clear text, and the compliance
  * documents.
  */
-export function PrivacyPage() {
+export function PrivacySections() {
   const { say } = useWords();
   const { data, error } = useQuery(privacyQuery);
-  if (error && !data) return <LoadError error={error} />;
+  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={420} />;
   return (
-    <>
-      <PageHead title={say("admin.page.privacy")} hint={say("privacy.hint")} />
-      <Stack maw={720}>
-        {data ? <RetentionForm kept={data} /> : <Skeleton h={420} />}
-        {data && data.clear.rows > 0 && <ClearTextWarning clear={data.clear} />}
-        <SettingGroup group="documents" />
-        <ComplianceDocuments />
-      </Stack>
-    </>
+    <Stack>
+      <Section title={say("privacy.kept")} id="privacy">
+        <Facts>
+          {kinds.map((kind) => (
+            <RetentionFact key={kind} kind={kind} days={data[kind]} />
+          ))}
+          {(["leavers", "sessions", "secrets"] as const).map((kind) => (
+            <EditableFact key={kind} name={say(`privacy.${kind}`)} value={say(`privacy.${kind}.kept`)} />
+          ))}
+          <EditableFact name={say("privacy.scans")} value={<SettingGroupLink group="scans" />} />
+        </Facts>
+        {data.clear.rows > 0 && <ClearTextWarning clear={data.clear} />}
+      </Section>
+      <SettingGroup group="documents" />
+      <ComplianceDocuments />
+    </Stack>
   );
 }
 
-function RetentionForm({ kept }: { readonly kept: PrivacyView }) {
+function RetentionFact({ kind, days }: { readonly kind: (typeof kinds)[number]; readonly days: number }) {
   const { say } = useWords();
-  const form = useFields<Days>({});
-  const typed = form.values;
-  const save = useApiAction("PATCH /api/v1/privacy", { body: typed }, form.reset);
-  const isChanged = kinds.some((kind) => typed[kind] !== undefined && typed[kind] !== kept[kind]);
-  return (
-    <Section title={say("privacy.kept")}>
-      <Form action={save} isReady={isChanged} gap="md">
-        {kinds.map((kind) => (
-          <Group key={kind} justify="space-between" wrap="nowrap" align="center">
-            <div>
-              <Text component="label" htmlFor={`keep-${kind}`}>
-                {say(`privacy.${kind}`)}
-              </Text>
-              <Hint>{say(`privacy.${kind}.hint`)}</Hint>
-            </div>
-            <NumberInput
-              id={`keep-${kind}`}
-              w={132}
-              style={{ flexShrink: 0 }}
-              min={1}
-              max={maxDays}
-              allowDecimal={false}
-              suffix={` ${say("privacy.days")}`}
-              value={typed[kind] ?? kept[kind]}
-              onChange={(value) => form.setFieldValue(kind, typeof value === "number" ? value : undefined)}
-            />
-          </Group>
-        ))}
-        {(["leavers", "documents", "scans", "sessions", "secrets"] as const).map((kind) => (
-          <Group key={kind} justify="space-between" wrap="nowrap">
-            <Text>{say(`privacy.${kind}`)}</Text>
-            <Text c="dimmed" ta="right">
-              {say(`privacy.${kind}.kept`)}
-            </Text>
-          </Group>
-        ))}
-        <FormFoot label={say("privacy.save")}>
-          <Text role="status" size="sm">
-            {save.isSuccess && !isChanged && say("privacy.saved")}
-          </Text>
-        </FormFoot>
-      </Form>
-    </Section>
+  const name = say(`privacy.${kind}`);
+  const edit = (close: () => void) => (
+    <FactForm
+      initialValues={{ [kind]: days }}
+      save={(body) => callApi("PATCH /api/v1/privacy", { body })}
+      close={close}
+    >
+      {(form) => (
+        <NumberInput
+          label={name}
+          description={`${say(`privacy.${kind}.hint`)} ${say("privacy.sweep")}`}
+          min={1}
+          max={maxDays}
+          allowDecimal={false}
+          suffix={` ${say("privacy.days")}`}
+          {...form.getInputProps(kind)}
+        />
+      )}
+    </FactForm>
   );
+  return <EditableFact name={name} value={say("privacy.for-days", { n: days })} edit={edit} />;
 }
 
 /** Links to the compliance documents, which are generated in French from the current settings. */
@@ -101,18 +83,15 @@ function ComplianceDocuments() {
           <Anchor href={`/api/v1/papers/${paper}`} target="_blank">
             {say(`papers.${paper}`)}
           </Anchor>
-          <Button
-            component="a"
+          <DownloadLink
             href={`/api/v1/papers/${paper}?as=pdf`}
             download={`${paper}.pdf`}
-            variant="default"
             size="xs"
-            style={{ flexShrink: 0 }}
-            leftSection={<IconDownload size={16} aria-hidden />}
+            flex="none"
             aria-label={say("papers.pdf.of", { paper: say(`papers.${paper}`) })}
           >
             {say("papers.pdf")}
-          </Button>
+          </DownloadLink>
         </Group>
       ))}
     </Section>

@@ -1,6 +1,6 @@
 // The tab "Advanced": the API, the log, the rare settings, and a search that leads to any setting.
 import { Anchor, SimpleGrid, Stack } from "@mantine/core";
-import { IconSearch } from "@tabler/icons-react";
+import { IconCode, IconListDetails, IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Link, Redirect } from "wouter";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
@@ -20,6 +20,8 @@ import { SettingGroupLink } from "../parts/setting-link.tsx";
 import { findMovedSetting } from "../parts/setting-links.ts";
 import { settingUrl } from "../parts/urls.ts";
 import { SettingDifferences } from "./setting-differences.tsx";
+import classes from "../parts/task-card.module.css";
+import { TaskCard, TaskLink } from "../parts/task-card.tsx";
 
 const rareGroups = settingGroupNames.filter((group) => settingGroups[group].at === advancedUrl);
 
@@ -48,6 +50,16 @@ export function AdvancedSettingsPage() {
         <>
           {data?.waits && <RestartOffer />}
           {data && <SettingDifferences view={data} />}
+          <div className={classes.cards}>
+            <TaskCard Icon={IconCode} title={say("admin.page.api")} what={say("api.hint")}>
+              <TaskLink at="/admin/api/keys" label={say("menu.api.keys")} />
+              <TaskLink at="/admin/api/webhooks" label={say("admin.page.webhooks")} />
+              <TaskLink at="/admin/api" label={say("menu.api.calls")} />
+            </TaskCard>
+            <TaskCard Icon={IconListDetails} title={say("admin.page.log")} what={say("settings.log.what")}>
+              <TaskLink at="/admin/log" label={say("settings.log.read")} />
+            </TaskCard>
+          </div>
           <Section title={say("settings.rare")}>
             <SimpleGrid cols={{ base: 1, sm: 2, lg: 3 }} spacing="xl" verticalSpacing="sm">
               {rareGroups.map((group) => (

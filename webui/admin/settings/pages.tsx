@@ -1,4 +1,4 @@
-// Console pages for the establishment and for all settings.
+// Console pages for the establishment, for security and for the rare settings.
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage } from "../parts/console-page.ts";
 
@@ -10,6 +10,16 @@ export const establishmentPages: readonly ConsolePage[] = [
     help: "settings#establishment",
     fixes: [{ codes: ["proxy-links"], label: "admin.fix.public-address" }],
     Page: lazySection(() => import("./establishment.tsx").then((file) => file.EstablishmentPage)),
+  },
+];
+
+export const securityPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/security",
+    title: "admin.page.security",
+    permissions: ["people.change"],
+    help: "settings#security",
+    Page: lazySection(() => import("./security.tsx").then((file) => file.SecurityPage)),
   },
 ];
 

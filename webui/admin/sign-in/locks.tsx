@@ -1,4 +1,4 @@
-// Page of what wrong tries have locked, and the same for one user on their page.
+// Lists what wrong tries have locked, and the same for one user on their page.
 import { Anchor, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
@@ -7,28 +7,30 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { apiQuery } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { Section } from "../parts/section.tsx";
 
 const locksQuery = apiQuery("GET /api/v1/locks", { select: ({ locks }) => locks, refetchInterval: 15_000 });
 
-export function LocksPage() {
+export function LocksSection() {
   const { say } = useWords();
   const { data: locks, error } = useQuery(locksQuery);
-  if (error && !locks) return <LoadError error={error} />;
   return (
-    <>
-      <PageHead title={say("admin.page.locks")} hint={say("locks.hint")} />
-      <DataTable
-        name={say("admin.page.locks")}
-        columns={buildColumns}
-        rows={locks}
-        keyOf={({ kind, name }) => `${kind} ${name}`}
-        empty={{ title: say("locks.none"), hint: say("locks.none.hint") }}
-      />
-    </>
+    <Section title={say("menu.locks")} id="locks">
+      <Hint>{say(locks?.length === 0 ? "locks.none" : "locks.hint")}</Hint>
+      <ProblemNotice error={error} />
+      {locks && locks.length > 0 && (
+        <DataTable
+          name={say("menu.locks")}
+          columns={buildColumns}
+          rows={locks}
+          keyOf={({ kind, name }) => `${kind} ${name}`}
+          empty={{ title: say("locks.none"), hint: null }}
+        />
+      )}
+    </Section>
   );
 }
 

@@ -18,14 +18,14 @@ export function NewRecoveryCode({ code, done }: { readonly code: string; readonl
       </Code>
       <Text>{say("recovery.keep")}</Text>
       <Button onClick={done}>{say("recovery.noted")}</Button>
-      <StickChoice />
     </Stack>
   );
 }
 
 const stickSetting = "people.recoveryByStick";
 
-function StickChoice() {
+/** The first run's question about recovery by a USB stick. */
+export function StickChoice() {
   const { data, refetch } = useApi("GET /api/v1/settings");
   const setting = data?.settings.find(({ name }) => name === stickSetting);
   const isOn = setting?.value === "true";
@@ -39,6 +39,7 @@ function StickChoice() {
   return (
     <>
       <Checkbox
+        mt="md"
         label={setting.label}
         description={setting.what}
         checked={isOn}

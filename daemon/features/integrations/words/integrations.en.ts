@@ -14,12 +14,12 @@ export const integrations = {
   "detail.choice": "choose one of the values",
   "detail.repeated": "each name only once",
   "refused.approval-needed":
-    "Another administrator must approve this first. They find it under Settings › Approvals.",
+    "Another administrator must approve this first. They find it on their home page.",
   "refused.approval-own": "Another administrator must approve this.",
   "refused.approval-own.related":
     "Another administrator must approve this. Your account and “{name}” are linked by a key, or by a password or role set in the last 7 days.",
   "refused.approval-then-repeat":
-    "Another administrator must approve this first, under Settings › Approvals. Then create the same key again.",
+    "Another administrator must approve this first, on their home page. Then create the same key again.",
   "refused.approval-separate": "This change needs another administrator's approval. Ask for it by itself.",
   "refused.job-field-needed": "A required field is empty. Fill it in on your page.",
   "refused.job-field-needed.named": "Fill in “{name}” first.",
@@ -111,7 +111,6 @@ export const integrations = {
   "field.save": "Save the fields",
 
   "approval.hint": "Large changes and new administrators wait for a second administrator.",
-  "approval.rule": "When to ask",
   "approval.amount": "Money above",
   "approval.people": "People above",
   "approval.rule.hint": "0 never asks. Raising a limit needs approval too.",

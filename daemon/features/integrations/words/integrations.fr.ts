@@ -17,13 +17,12 @@ export const integrations: Translation<typeof english> = {
   "detail.credit-end": "indiquez le dernier jour du crédit",
   "detail.choice": "choisissez une des valeurs",
   "detail.repeated": "chaque nom une seule fois",
-  "refused.approval-needed":
-    "Un autre administrateur doit d'abord donner son accord, sous Réglages › Accords.",
+  "refused.approval-needed": "Un autre administrateur doit d'abord donner son accord, sur sa page d'accueil.",
   "refused.approval-own": "Un autre administrateur doit donner son accord.",
   "refused.approval-own.related":
     "Un autre administrateur doit donner son accord. Votre compte et « {name} » sont liés par une clé, ou par un mot de passe ou un rôle défini depuis moins de 7 jours.",
   "refused.approval-then-repeat":
-    "Un autre administrateur doit d'abord donner son accord, dans Réglages › Accords. Créez ensuite la même clé à nouveau.",
+    "Un autre administrateur doit d'abord donner son accord, sur sa page d'accueil. Créez ensuite la même clé à nouveau.",
   "refused.approval-separate":
     "Ce changement demande l'accord d'un autre administrateur. Demandez-le séparément.",
   "refused.job-field-needed": "Un champ obligatoire est vide. Remplissez-le sur votre page.",
@@ -116,7 +115,6 @@ export const integrations: Translation<typeof english> = {
   "field.save": "Enregistrer les champs",
 
   "approval.hint": "Les grands changements attendent un second administrateur.",
-  "approval.rule": "Quand demander",
   "approval.amount": "Argent au-delà de",
   "approval.people": "Personnes au-delà de",
   "approval.rule.hint": "0 : jamais. Relever une limite demande aussi un accord.",

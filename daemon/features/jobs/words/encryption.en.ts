@@ -13,10 +13,8 @@ export const encryption = {
   "plain.queue": "Queue",
   "plain.jobs": "Jobs",
   "plain.last": "Last job",
-  "plain.close": "Refuse unencrypted IPP",
   "plain.close.hint":
     "Linux switches to encryption by itself. Other computers may need the printer added again. LPD and port 9100 have their own settings.",
-  "plain.reopen": "Accept unencrypted IPP",
   "setting.why.no-tls": "This box has no encrypted printing yet. Restart it with --https first.",
   "cli.help.plain-printing": "Printing without encryption",
   "cli.help.plain-printing.list": "Show who still prints without encryption",

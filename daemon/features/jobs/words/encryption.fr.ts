@@ -16,10 +16,8 @@ export const encryption: Translation<typeof english> = {
   "plain.queue": "File",
   "plain.jobs": "Impressions",
   "plain.last": "Dernière",
-  "plain.close": "Refuser l'IPP non chiffré",
   "plain.close.hint":
     "Linux passe seul au chiffrement. Ailleurs, il faudra peut-être réinstaller l'imprimante. LPD et le port 9100 ont leurs propres réglages.",
-  "plain.reopen": "Accepter l'IPP non chiffré",
   "setting.why.no-tls": "Ce boîtier ne chiffre pas encore l'impression. Redémarrez-le d'abord avec --https.",
   "cli.help.plain-printing": "L'impression sans chiffrement",
   "cli.help.plain-printing.list": "Voir qui imprime encore sans chiffrement",

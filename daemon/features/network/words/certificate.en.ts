@@ -188,8 +188,6 @@ export const certificate = {
     "To refuse unencrypted pages, first get a certificate that browsers trust.",
   "unencrypted.check": "Check that this address opens. Everyone will sign in there:",
   "unencrypted.refused": "Browsers are sent to the encrypted pages:",
-  "unencrypted.refuse": "Refuse unencrypted pages",
-  "unencrypted.accept": "Accept unencrypted pages",
   "admin.certificate.no-tls":
     "The pages are not encrypted. Once they are, each browser will ask to accept the box's certificate.",
   "admin.fix.encrypt": "Encrypt the pages",

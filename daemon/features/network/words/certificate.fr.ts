@@ -201,8 +201,6 @@ export const certificate: Translation<typeof english> = {
     "Pour refuser les pages non chiffrées, obtenez d'abord un certificat reconnu par les navigateurs.",
   "unencrypted.check": "Vérifiez que cette adresse s'ouvre. Tout le monde s'y connectera :",
   "unencrypted.refused": "Les navigateurs sont renvoyés vers les pages chiffrées :",
-  "unencrypted.refuse": "Refuser les pages non chiffrées",
-  "unencrypted.accept": "Accepter les pages non chiffrées",
   "admin.certificate.no-tls":
     "Les pages ne sont pas chiffrées. Une fois chiffrées, chaque navigateur demandera d'accepter le certificat du boîtier.",
   "admin.fix.encrypt": "Chiffrer les pages",

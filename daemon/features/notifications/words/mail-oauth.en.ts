@@ -27,8 +27,6 @@ export const mailOAuth = {
   "mail.oauth.ended": "Disconnected.",
   "mail.oauth.saved": "The connection is saved.",
   "mail.oauth.ends": "The secret expires on {day}.",
-  "mail.oauth.trust": "Trust {name} about who sent a mail",
-  "mail.oauth.trust.hint": "Otherwise people confirm documents from unsigned mail on their page.",
   "mail.oauth.try": "Test the connection",
   "mail.oauth.sender": "Mailbox that sends",
   "mail.oauth.sender.hint": "The test mail goes there too. Empty: none.",

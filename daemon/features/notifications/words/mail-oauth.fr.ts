@@ -30,8 +30,6 @@ export const mailOAuth: Translation<typeof english> = {
   "mail.oauth.ended": "Connexion supprimée.",
   "mail.oauth.saved": "Connexion enregistrée.",
   "mail.oauth.ends": "Le secret expire le {day}.",
-  "mail.oauth.trust": "Se fier à {name} pour identifier l'expéditeur",
-  "mail.oauth.trust.hint": "Sinon, chacun confirme sur sa page les documents d'un e-mail non signé.",
   "mail.oauth.try": "Tester la connexion",
   "mail.oauth.sender": "Boîte d'envoi des e-mails",
   "mail.oauth.sender.hint": "Elle reçoit aussi l'e-mail d'essai. Vide : aucune.",

@@ -149,6 +149,8 @@ export const userRoutes = defineRoutes("people", {
       cannotPrint: queryBoolean.default(false),
       /** Only people with a quota, of their own or shared, that is used up. */
       quotaUsedUp: queryBoolean.default(false),
+      /** Only people who hold a role. */
+      withRole: queryBoolean.exactOptional(),
       /** Adds each person's `standing`. */
       standing: queryBoolean.exactOptional(),
       /** Only the members of one site, group, department or activity. At most one of these may be given. */

@@ -151,7 +151,7 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
         .withRole()
         .sort()
         .flatMap((id) => state.get(keys.user(id)) ?? []),
-    scope: { whole: "They are the recipients of a mail, and are not shown." },
+    scope: { whole: "They are the recipients of a mail, or narrow a list that is itself limited." },
   },
   "is-in-scope": { answer: () => true, scope: { filter: (_, scope, { user }) => scope.includesUser(user) } },
   "people-within": {
