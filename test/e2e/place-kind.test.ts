@@ -89,6 +89,7 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   const menu = page.getByRole("banner");
   await menu.getByRole("link", { name: "Usagers" }).waitFor();
   await menu.getByRole("link", { name: "Réglages" }).click();
+  await page.getByRole("link", { name: "Services", exact: true }).click();
   const line = page.getByRole("listitem").filter({ hasText: "Qui peut quoi" });
   await line.waitFor();
   assert.equal(await menu.getByRole("link", { name: "Qui peut quoi" }).count(), 0);

@@ -152,6 +152,7 @@ test("a list is shown and typed with commas, and roles in the reader's language"
   const { toTypedText, toApiText } =
     await loadConsoleModule<Record<"toTypedText" | "toApiText", Convert>>("parts/setting-lists.ts");
   const lists = [
+    ["printers.ports", [2501, 2502], "2501, 2502"],
     ["mail.anomalies", ["technician", "o'neil@site.example"], "Technicien, o'neil@site.example"],
     ["network.withoutProxy", ["*.site.example", "fd00::/8"], "*.site.example, fd00::/8"],
   ] as const;

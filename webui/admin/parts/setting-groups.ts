@@ -1,5 +1,4 @@
 // Gives every setting its one place in the console. Links, old addresses and the search all follow this table.
-import type { Key } from "../../../daemon/words/index.ts";
 
 interface SettingGroup {
   /** The page on which the group stands. */
@@ -12,7 +11,7 @@ interface SettingGroup {
   readonly isOnPage?: true;
   /** Set if the settings depend on each other, so that one form saves them together. */
   readonly isOneForm?: true;
-  readonly hint?: Key;
+  readonly hint?: "patrons.hint" | "network.proxy.hint";
 }
 
 /** The only page that shows keys, file names and YAML. */

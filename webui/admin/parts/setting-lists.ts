@@ -31,5 +31,6 @@ export function toApiText(setting: Setting, typed: string, language: Language): 
   const toRole = (item: string): string =>
     listRoleWords(setting, language).find(({ word }) => word.toLowerCase() === item.toLowerCase())?.role ??
     item;
-  return JSON.stringify(typed.split(/[,;\n]/).flatMap((item) => toRole(item.trim()) || []));
+  const items = typed.split(/[,;\n]/).flatMap((item) => toRole(item.trim()) || []);
+  return JSON.stringify(setting.name === "printers.ports" ? items.map(Number) : items);
 }
