@@ -7,6 +7,7 @@ export const seeAsAccounts = [
   { login: "c.martin", fr: "Professeure", en: "Teacher", page: "/" },
   { login: "m.aubree", fr: "Caissier", en: "Cashier", page: "/admin" },
   { login: "n.ferrand", fr: "Responsable", en: "Head", page: "/admin" },
+  { login: "a.rouvier", fr: "Direction", en: "Director", page: "/admin" },
   { login: "k.lebon", fr: "Technicien", en: "Technician", page: "/admin" },
   { login: "h.carrel", fr: "Auditrice", en: "Auditor", page: "/admin" },
 ] as const;

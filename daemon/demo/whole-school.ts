@@ -42,6 +42,7 @@ const staffWithRoles: readonly (readonly [login: string, name: string, departmen
   ["m.aubree", "Marc Aubrée", "Intendance", "cashier"],
   ["k.lebon", "Kévin Lebon", "Intendance", "technician"],
   ["h.carrel", "Hélène Carrel", "Intendance", "auditor"],
+  ["a.rouvier", "Agnès Rouvier", "Direction", "director"],
 ];
 
 const cardOf = (place: number): string => `04D3${place.toString(16).toUpperCase().padStart(6, "0")}`;

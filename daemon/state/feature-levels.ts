@@ -235,6 +235,9 @@ export const windowsNamesFrom = personFields.windowsNames.level;
 /** A person can have another language than French or English. An older box would write to them in French. */
 export const furtherLanguagesFrom = 4;
 
+/** The role of the head of the establishment. An older box could not list a person who has it. */
+export const directorsFrom = 4;
+
 /** Users can add passkeys. */
 export const passkeysFrom = 3;
 

@@ -9,6 +9,7 @@ import { normalizeEmail } from "../domain/people/login.ts";
 import { type LongWork, sortInSteps } from "../domain/long-work.ts";
 import type { Reach } from "../domain/access/role-permissions.ts";
 import { takenMailboxOf } from "../domain/people/mailbox.ts";
+import { isActivityUnasked } from "../domain/people/organisational-unit.ts";
 import { foldEntraName } from "../domain/people/windows-name.ts";
 import { foldForSearch } from "../domain/search-text.ts";
 import type { User } from "../domain/people/user.ts";
@@ -58,6 +59,8 @@ export interface PeopleQuery {
   readonly closed: boolean;
   /** Only guests. */
   readonly guests?: boolean;
+  /** Only people with several activities who are not asked which one pays. */
+  readonly activityUnasked?: boolean;
   /** Only people of this site, group, department or activity. */
   readonly unit?: UnitName;
   /** Restricts the list to the people that an operator may see; unrestricted if absent. */
@@ -67,7 +70,7 @@ export interface PeopleQuery {
   readonly limit: number;
 }
 
-export type PeopleSearch = Pick<PeopleQuery, "words" | "guests" | "unit" | "within">;
+export type PeopleSearch = Pick<PeopleQuery, "words" | "guests" | "activityUnasked" | "unit" | "within">;
 
 type PersonTest = (person: IndexedPerson) => boolean;
 
@@ -109,6 +112,7 @@ class Person implements Record<PeopleColumn, string | number> {
   closed = false;
   owed = false;
   guest = false;
+  activityUnasked = false;
   /** Serial number of the last search that matched this person. */
   foundBy = 0;
   /** The block of the search index that holds this person's search text. */
@@ -326,11 +330,26 @@ export class PeopleIndex {
 
   /** Returns the people who match the filter, or undefined if it matches all active users. */
   #findMatches(
-    { words, closed, guests, unit, within = "everywhere" }: PeopleSearch & Pick<PeopleQuery, "closed">,
+    {
+      words,
+      closed,
+      guests,
+      activityUnasked,
+      unit,
+      within = "everywhere",
+    }: PeopleSearch & Pick<PeopleQuery, "closed">,
     nesting?: Nesting,
     test?: PersonTest,
   ): Person[] | undefined {
-    if (words.length === 0 && !closed && !guests && !unit && !test && within === "everywhere")
+    if (
+      words.length === 0 &&
+      !closed &&
+      !guests &&
+      !activityUnasked &&
+      !unit &&
+      !test &&
+      within === "everywhere"
+    )
       return undefined;
     this.#searchSerial++;
     const found: Person[] = [];
@@ -344,6 +363,7 @@ export class PeopleIndex {
         person.closed !== closed ||
         (closed && !person.owed) ||
         (guests && !person.guest) ||
+        (activityUnasked && !person.activityUnasked) ||
         belongings?.has(person.belonging) === false ||
         !isLabelWithin(person.belonging, within) ||
         test?.(person) === false
@@ -408,6 +428,7 @@ export class PeopleIndex {
     return {
       closed: user.closed,
       guest: user.kind === "guest",
+      activityUnasked: isActivityUnasked(user),
       owed: account !== undefined && ownBalance(account) !== 0,
       email,
       mailbox: mailbox === email ? email : mailbox, // one string in memory where they are equal

@@ -57,7 +57,7 @@ test("a cashier tops up each customer by card, amount and Enter, and the till's 
   }
   const window = await openAsCashier(t, box);
   const { page, picture, assertAccessible: accessible } = window;
-  await page.getByRole("heading", { level: 1, name: "CDI" }).waitFor();
+  await page.getByRole("link", { name: "CDI" }).waitFor();
   const menu = await page.getByRole("navigation").first().locator("a").allTextContents();
   assert.deepEqual(
     menu.map((text) => text.trim()),

@@ -6,6 +6,7 @@ import {
   Center,
   type ElementProps,
   Loader,
+  Skeleton,
   Stack,
   Text,
   type TextProps,
@@ -98,6 +99,11 @@ export function ProblemNotice({ error }: { readonly error: unknown }) {
       {error instanceof Problem && <RefusalLink problem={error} />}
     </ErrorAlert>
   );
+}
+
+/** Stands for a section whose data is still loading, or could not be loaded. */
+export function Pending({ error, height = 120 }: { readonly error: unknown; readonly height?: number }) {
+  return error ? <ProblemNotice error={error} /> : <Skeleton h={height} />;
 }
 
 /** Red alert for a problem that blocks the user and is too long for a status badge. */

@@ -5,22 +5,22 @@ import { isAdministrator, type Role, type RoleScope, type User } from "../people
 
 /** Permission → roles that have it. Administrators have all. */
 const rolesByPermission = {
-  "console.open": ["operator", "cashier", "department-head", "technician", "auditor"],
-  "people.see": ["operator", "department-head", "auditor"],
+  "console.open": ["operator", "cashier", "department-head", "technician", "auditor", "director"],
+  "people.see": ["operator", "department-head", "auditor", "director"],
   "people.change": [],
   /** Directories, which bring the people of all sites. */
   "people.import": [],
   /** Cards, codes and PINs. */
   "cards.change": ["operator"],
   "roles.give": [],
-  "money.see": ["department-head", "auditor"],
+  "money.see": ["department-head", "auditor", "director"],
   /** The cash desk. */
   "money.add": ["cashier"],
   "money.refund": ["operator", "cashier"],
   "money.correct": [],
   /** Tills with their receipts, lines and closings. */
-  "tills.see": ["cashier", "auditor"],
-  "jobs.see": ["operator", "department-head", "technician", "auditor"],
+  "tills.see": ["cashier", "auditor", "director"],
+  "jobs.see": ["operator", "department-head", "technician", "auditor", "director"],
   /** Titles of documents and names of scans, wherever they appear. No route asks for it: titles are hidden. */
   "titles.see": ["operator", "department-head", "auditor"],
   "jobs.release": ["operator"],
@@ -37,12 +37,12 @@ const rolesByPermission = {
    * suggestions of a cheaper printer that those computers make.
    */
   "prints.count": ["technician"],
-  "prices.see": ["operator", "technician", "auditor"],
+  "prices.see": ["operator", "technician", "auditor", "director"],
   "prices.change": [],
-  "reports.see": ["department-head", "auditor"],
+  "reports.see": ["department-head", "auditor", "director"],
   /** Faults of printers and boxes. */
-  "reports.devices": ["operator", "technician", "auditor"],
-  "ledger.see": ["department-head", "auditor"],
+  "reports.devices": ["operator", "technician", "auditor", "director"],
+  "ledger.see": ["department-head", "auditor", "director"],
   /** The whole ledger with its checks, and VAT. */
   "ledger.verify": ["auditor"],
   /** Who changed what, and who tried to get in. */

@@ -50,3 +50,9 @@ export interface UnitView {
   readonly unit: Unit;
   readonly members: number;
 }
+
+/** Whether a person has several activities but is not asked which one pays, so that none does unless they choose it. */
+export const isActivityUnasked = (person: {
+  readonly activities?: readonly string[];
+  readonly asksActivity?: boolean;
+}): boolean => hasActivityChoice(person) && !person.asksActivity;

@@ -13,6 +13,7 @@ export const roles = [
   "department-head",
   "technician",
   "auditor",
+  "director",
 ] as const;
 export type Role = (typeof roles)[number];
 

@@ -16,6 +16,7 @@ export const mailedRoles = [
   "cashier",
   "technician",
   "auditor",
+  "director",
 ] as const satisfies readonly Role[];
 
 export interface ReportMail {

@@ -38,6 +38,7 @@ import {
   checkSecondFactors,
   checkShortCodes,
   checkSignInServices,
+  checkUnaskedActivities,
   checkUserSources,
 } from "./findings/people.ts";
 import {
@@ -79,6 +80,7 @@ export const checkSite = (context: DiagnosisContext, language: Language): Promis
     () => checkPresumedSenders(context),
     () => checkShortCodes(context),
     () => checkUserSources(context, language),
+    () => checkUnaskedActivities(context),
     () => checkApprovals(context),
     () => checkRecoveryCode(context),
     () => checkAlertRecipients(context),

@@ -11,6 +11,7 @@ import {
 } from "../../cli/declare.ts";
 import { creditOrigins } from "../../domain/money/credit-origin.ts";
 import { readingOptions } from "../lists/cli.ts";
+import { mentionUnaskedActivities } from "../people/cli.ts";
 import { cloudVerbs } from "./cli/cloud-sources.ts";
 import { addDirectoryVerb } from "./cli/ldap-sources.ts";
 import { scimVerb } from "./cli/scim-sources.ts";
@@ -103,6 +104,7 @@ async function waitForRun(context: Context, source: SourceView): Promise<Output>
       awaits !== undefined && say("cli.source.awaits", { n: awaits, name: source.name }),
       run.unused,
       ...rows,
+      await mentionUnaskedActivities(context),
     ];
     return { value, lines };
   }

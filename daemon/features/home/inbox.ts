@@ -1,5 +1,6 @@
 // Collects an operator's tasks for the home page. The operator sees a task only if they have the permission
-// to act on it, and only within the sites and departments where they have that permission.
+// to act on it, and only within the sites and departments where they have that permission. Auditors also read of
+// missing cash, and directors of leases that end.
 import { isAwaitingApproval } from "../../domain/access/approval.ts";
 import { isHeld } from "../../domain/jobs/job.ts";
 import { hasPermission, type Permission } from "../../domain/access/role-permissions.ts";
@@ -58,11 +59,11 @@ export async function readInbox(
     await read("settings.change", listApprovals),
     await read("console.open", (scoped) => listPrintApprovals(scoped, me)),
     await read("money.refund", listRefunds),
-    await read("money.correct", (scoped) =>
+    await read("audit.see", (scoped) =>
       listOpenShortages(scoped).map((each) => ({ kind: "shortage", ...each })),
     ),
     await read("jobs.change", listWaitingJobs),
-    await read("local.change", (scoped) =>
+    await read(me.roles?.includes("director") ? "reports.see" : "local.change", (scoped) =>
       listEndingLeases(scoped).map((each) => ({ kind: "lease", ...each })),
     ),
     findings.filter((task) => !isUrgent(task)),

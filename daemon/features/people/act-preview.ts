@@ -3,7 +3,7 @@ import type { Core } from "../../core.ts";
 import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
-import type { UnitKind } from "../../domain/people/organisational-unit.ts";
+import { isActivityUnasked, type UnitKind } from "../../domain/people/organisational-unit.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
 import { checkFieldsNotSynced } from "../../domain/people/synced-fields.ts";
 import type { User } from "../../domain/people/user.ts";
@@ -75,6 +75,10 @@ function describeAct(preview: Preview, user: User, action: UserAct): string {
     return action.limited === user.limited
       ? ""
       : say(language, action.limited ? "acts.preview.limited" : "acts.preview.unlimited");
+  if (action.act === "ask-activity")
+    return action.asks === (user.asksActivity ?? false)
+      ? ""
+      : say(language, action.asks ? "acts.preview.asked" : "acts.preview.unasked");
   if ("amount" in action) {
     const balance = core.accounting.query({ name: "user-credit", user: user.id })?.balance ?? 0;
     const format = (amount: number): string => formatMoney(language, money(amount), core.currency);
@@ -83,7 +87,11 @@ function describeAct(preview: Preview, user: User, action: UserAct): string {
       after: format(balance + action.amount),
     });
   }
-  return describeUnits(preview, user, { ...user, ...profileChangeOf(user, action) });
+  const after = { ...user, ...profileChangeOf(user, action) };
+  const units = describeUnits(preview, user, after);
+  return after.activities !== user.activities && isActivityUnasked(after)
+    ? `${units} ${say(language, "acts.preview.unasked")}`
+    : units;
 }
 
 function describeUnits({ core, language, titlesOf }: Preview, before: User, after: User): string {

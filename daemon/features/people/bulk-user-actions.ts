@@ -94,6 +94,8 @@ export function profileChangeOf(user: User, action: UserAct): Command<"change-us
       return unitChange(user, action.kind, action.unit, action.act === "join");
     case "limit":
       return { limited: action.limited };
+    case "ask-activity":
+      return { asksActivity: action.asks };
     default:
       return undefined;
   }

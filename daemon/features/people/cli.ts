@@ -3,4 +3,4 @@ export { credentialCommands } from "./cli/credentials.ts";
 export { guestCommands } from "./cli/guests.ts";
 export { openSlipDelivery, slipCommand } from "./cli/slips.ts";
 export { unitCommands } from "./cli/units.ts";
-export { userCommands } from "./cli/users.ts";
+export { mentionUnaskedActivities, userCommands } from "./cli/users.ts";

@@ -261,8 +261,8 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     if (isRefusal(paging)) return paging;
     const unit = parseUnitFilter(query);
     if (isRefusal(unit)) return unit;
-    const { cannotPrint, quotaUsedUp, guests } = query;
-    const search = { words: paging.words, guests, ...unit };
+    const { cannotPrint, quotaUsedUp, guests, activityUnasked = false } = query;
+    const search = { words: paging.words, guests, activityUnasked, ...unit };
     const hindered =
       cannotPrint || quotaUsedUp
         ? await finishInTurns(

@@ -1,4 +1,5 @@
 // A user as the API shows them to an operator.
+import { isActivityUnasked } from "../../domain/people/organisational-unit.ts";
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
@@ -53,6 +54,7 @@ export function buildUserView(context: PeopleContext, user: User): UserView {
     groups: [...(user.groups ?? [])],
     ...(user.scope === undefined ? {} : { scope: toScopeView(user.scope) }),
     ...optionalFieldsView(context, user),
+    ...(isActivityUnasked(user) ? { activityUnasked: true } : {}),
     cards: user.cards.length,
     code: user.code !== undefined,
     pin: user.pin !== undefined,

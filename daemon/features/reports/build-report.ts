@@ -27,7 +27,7 @@ import { buildDeviceReport, type DeviceReportQuery } from "./device-reports.ts";
 import { jobReportDefinitions } from "./job-report-definitions.ts";
 import { buildMeterReport } from "./meter-report.ts";
 import { statementTable, transactionsTable } from "./money-tables.ts";
-import { toTimeRange } from "./report-period.ts";
+import { toTimeRange } from "../../http/report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { listSilentBoxes } from "./silent-boxes.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";

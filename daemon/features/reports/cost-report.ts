@@ -1,9 +1,7 @@
 // Builds the cost report, which shows each row's cost, its cost a year earlier and its remaining budget.
 import type { Core } from "../../core.ts";
-import type { PlaceCalendar } from "../../domain/boxes/place-calendar.ts";
-import { listOpenDays, withAssumedSummer } from "../../domain/closures.ts";
-import type { BudgetStanding } from "../../domain/limits/budget.ts";
-import { firstDayOfSpan, type Period, periodOn, periodOneYearEarlier } from "../../domain/calendar.ts";
+import { describeBudgetYear, forecastRunningOut } from "../../domain/limits/budget-outlook.ts";
+import { periodOneYearEarlier } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   costOf,
@@ -16,8 +14,8 @@ import {
 } from "../../domain/reports/report.ts";
 import { dayAt } from "../../runtime/days.ts";
 import { say } from "../../words/index.ts";
-import { computeCostTrend, minDaysForForecast } from "./cost-trend.ts";
-import { toTimeRange } from "./report-period.ts";
+import { computeCostTrend } from "./cost-trend.ts";
+import { toTimeRange } from "../../http/report-period.ts";
 import { addSums, type ReportTable, type ReportTableRow, type TableParts } from "./table.ts";
 import { describeBudgets } from "../../http/budget-standings.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
@@ -151,8 +149,8 @@ async function readBudgets(
   { only = {}, upTo }: Pick<SumsQuery, "only" | "upTo">,
   today: string,
 ): Promise<ReadonlyMap<string, BudgetFigures>> {
-  const calendar = core.accounting.query({ name: "calendar" });
-  const year: Period = { from: firstDayOfSpan("year", today, calendar), to: today };
+  const days = describeBudgetYear(today, core.accounting.query({ name: "calendar" }));
+  const { year } = days;
   const isThisYear = period.from === year.from && period.to >= today && upTo === undefined;
   if (!isThisYear || Object.keys(only).some((key) => key !== by)) return new Map();
   const budgets = core.accounting
@@ -165,23 +163,8 @@ async function readBudgets(
   return new Map(
     standings.map((standing) => {
       const spent = spentBy.get(standing.account) ?? 0;
-      const runsOut = forecastRunningOut(standing, spent, year, calendar);
+      const runsOut = forecastRunningOut(standing, spent, days);
       return [standing.budget.owner.name, { spent, left: standing.balance, ...defined({ runsOut }) }];
     }),
   );
-}
-
-/** Returns the day when a budget will run out at its rate per open day, if that is in this year. */
-export function forecastRunningOut(
-  { budget: { refill, unlimited }, balance }: Pick<BudgetStanding, "budget" | "balance">,
-  spent: number,
-  { from, to: today }: Period,
-  calendar: PlaceCalendar,
-): string | undefined {
-  if (unlimited || (refill && refill.span !== "year")) return undefined;
-  const closed = withAssumedSummer(calendar);
-  const days = listOpenDays(closed, { from, to: today }).length;
-  if (spent <= 0 || balance <= 0 || days < minDaysForForecast) return undefined;
-  const daysLeft = Math.floor((balance * days) / spent);
-  return listOpenDays(closed, { from: today, to: periodOn("year", today, calendar).to })[daysLeft];
 }

@@ -9,6 +9,7 @@ import {
   periodOneYearEarlier,
   splitByMonth,
 } from "../../domain/calendar.ts";
+import { minDaysForForecast } from "../../domain/limits/budget-outlook.ts";
 import { defined } from "../../domain/defined.ts";
 import {
   costOf,
@@ -19,13 +20,11 @@ import {
 } from "../../domain/reports/report.ts";
 import { sumBy } from "../../domain/sum.ts";
 import { dayAt } from "../../runtime/days.ts";
-import { toTimeRange } from "./report-period.ts";
+import { toTimeRange } from "../../http/report-period.ts";
 import type { CostTrend, Measures } from "./routes/reports.ts";
 
 /** A month or year counts as fully recorded if the ledger's first job is at most this many days into it. */
 const maxDaysBeforeFirstJob = 7;
-/** With fewer days of data, the forecast would depend mostly on the weekday on which the year began. */
-export const minDaysForForecast = 28;
 
 const toMeasures = (sums: ReportSums): Measures => ({
   cost: costOf(sums),

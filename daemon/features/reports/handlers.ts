@@ -13,7 +13,7 @@ import { reportMediaTypes, streamReportFile } from "./files.ts";
 import { prepareReportFile } from "./long-report.ts";
 import { addReportMail } from "./report-mail-setup.ts";
 import { sendReportNow } from "./report-mails.ts";
-import { zoneOfReport } from "./report-period.ts";
+import { zoneOfReport } from "../../http/report-period.ts";
 import type { routes } from "./routes.ts";
 import type { ReportMailView } from "./routes/report-mails.ts";
 import type { ReportView } from "./routes/reports.ts";

@@ -6,7 +6,7 @@ import type { Language } from "../../words/index.ts";
 import { say } from "../../words/say.ts";
 import { buildReportTable, isPaged, type ReportQuery } from "./build-report.ts";
 import type { MoreRows, ReportFileRequest } from "./files.ts";
-import { zoneOfReport } from "./report-period.ts";
+import { zoneOfReport } from "../../http/report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { getReportSiteName } from "./site-name.ts";
 import type { ReportTable, ReportTableRow } from "./table.ts";

@@ -7,7 +7,7 @@ import { costOf, pagesOf } from "../../domain/reports/report.ts";
 import { hourMs, minuteMs } from "../../domain/time-units.ts";
 import { dayAt, lastDays } from "../../runtime/days.ts";
 import { RecentResults } from "../../runtime/recent-results.ts";
-import { toTimeRange } from "./report-period.ts";
+import { toTimeRange } from "../../http/report-period.ts";
 import type { DayView, MonthView } from "./routes/overview.ts";
 
 /** How long a past day's sums are cached. They change only when ledger rows for that day arrive late. */

@@ -4,7 +4,7 @@ import type { User } from "../../domain/people/user.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import { budgetsFrom } from "../../state/feature-levels.ts";
 import { toBudgetView } from "./budget-setup.ts";
-import type { budgetRoutes } from "./routes/budgets.ts";
+import type { BudgetView, budgetRoutes } from "./routes/budgets.ts";
 import { toQuotaLineViews } from "./views.ts";
 import { findReach } from "../../http/operator-scope.ts";
 import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
@@ -13,8 +13,38 @@ import type { QuotaLine } from "../../domain/limits/quota.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { describeBudgets } from "../../http/budget-standings.ts";
 import { pageIfAsked, type PageQuery } from "../../http/lists.ts";
+import type { Period } from "../../domain/calendar.ts";
+import { defined } from "../../domain/defined.ts";
+import type { BudgetStanding } from "../../domain/limits/budget.ts";
+import { describeBudgetYear, judgeBudget } from "../../domain/limits/budget-outlook.ts";
+import { toTimeRange } from "../../http/report-period.ts";
+import { dayAt } from "../../runtime/days.ts";
 
 const maxLines = 20;
+
+type OutlookOf = (standing: BudgetStanding) => BudgetView["outlook"];
+
+/** Reads from the ledger what the budgets have spent, and returns a function that gives each one's outlook. */
+export async function readOutlooks(core: Core): Promise<OutlookOf> {
+  const calendar = core.accounting.query({ name: "calendar" });
+  const days = describeBudgetYear(dayAt(core.clock.now(), core.zone), calendar);
+  const readSpending = async (period: Period) => {
+    const lines = await core.books.budgetSpending(toTimeRange(core, period));
+    return new Map(lines.map(({ key, charged }) => [key, charged]));
+  };
+  const year = await readSpending(days.year);
+  const recent = await readSpending(days.recent);
+  return (standing) => {
+    const spent = { year: year.get(standing.account) ?? 0, recent: recent.get(standing.account) ?? 0 };
+    return { spent: spent.year, ...judgeBudget(standing, spent, days) };
+  };
+}
+
+const nameReach = ({ accounting, scope }: Core): string[] | undefined =>
+  scope &&
+  (["site", "department"] as const).flatMap((kind) =>
+    [...new Set(scope.reach[`${kind}s`])].map((unit) => accounting.query({ name: "unit-title", kind, unit })),
+  );
 
 /**
  * Returns a filter for the budgets that a user may see. A department head sees only their departments, and no
@@ -33,6 +63,7 @@ export function* listBudgets(
   core: Core,
   me: User | undefined,
   query: PageQuery,
+  outlookOf: OutlookOf | undefined,
 ): LongWork<HandlerAnswer<(typeof budgetRoutes)["GET /api/v1/budgets"]> | Refusal> {
   const { accounting } = core;
   const titleOf = (owner: BudgetOwner): string =>
@@ -64,7 +95,11 @@ export function* listBudgets(
       .flatMap(({ line, owner }) =>
         toQuotaLineViews(core, [line]).map((view) => ({ ...view, title: titleOf(owner) })),
       ),
-    budgets: yield* describeBudgets(core, rows, (standing) => toBudgetView(core, standing)),
+    budgets: yield* describeBudgets(core, rows, (standing) => ({
+      ...toBudgetView(core, standing),
+      ...defined({ outlook: outlookOf?.(standing) }),
+    })),
+    ...defined({ within: nameReach(core) }),
     convertible: convertible
       .filter((each) => each !== undefined)
       .map(({ owner, ...quota }) => ({ ...owner, ...quota })),

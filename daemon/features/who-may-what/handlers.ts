@@ -11,7 +11,7 @@ import { isRefusal } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
-import { listBudgets } from "./budget-list.ts";
+import { listBudgets, readOutlooks } from "./budget-list.ts";
 import { listHeadedBudgets, setMember, showBudgetUse } from "./budget-members.ts";
 import { allocate, convertQuota, saveBudget, showBudget } from "./budget-setup.ts";
 import { removeQuota, saveQuota, saveRight } from "./limit-setup.ts";
@@ -29,7 +29,8 @@ import { flagCutOffBoxes, toOwnRulesView, toQuotaLineViews, toQuotaView, toRight
 export const handlers: Handlers<typeof routes, LimitsContext> = {
   // The budgets of departments and activities.
 
-  "GET /api/v1/budgets": (core, { me, query }) => finishInTurns(listBudgets(core, me, query)),
+  "GET /api/v1/budgets": async (core, { me, query }) =>
+    finishInTurns(listBudgets(core, me, query, query.outlook ? await readOutlooks(core) : undefined)),
 
   "GET /api/v1/budgets/{kind}/{name}": (core, { params }) => showBudget(core, params),
 

@@ -16,6 +16,20 @@ import { pageCallers, routeCallers } from "./callers.ts";
 
 const matrix = { ...routeCallers, ...pageCallers };
 
+/** A director may call what an auditor shares with an operator, a cashier or a department's head. */
+const admitsDirector = (allowed: string): boolean => allowed.includes("u") && /[och]/.test(allowed);
+
+test("a director reads every report and budget, and sends nothing but a trial and a report's export", () => {
+  const routes = Object.entries(routeCallers);
+  const admitted = routes.flatMap(([route, allowed]) => (admitsDirector(allowed) ? [route] : []));
+  assert.deepEqual(admitted.filter((route) => !route.startsWith("GET ")).sort(), [
+    "POST /api/v1/limits/trial",
+    "POST /api/v1/report-files",
+  ]);
+  for (const [route] of routes)
+    if (/^GET \/api\/v1\/(reports|budget|overview)/.test(route)) assert.ok(admitted.includes(route), route);
+});
+
 test("every route admits exactly the callers in the permission matrix", async () => {
   await using it = await startFurnishedApi();
   const trust = [
@@ -44,6 +58,7 @@ test("every route admits exactly the callers in the permission matrix", async ()
     h: () => signInBrowser(it, "hanna", ["department-head"]),
     n: () => signInBrowser(it, "nils", ["technician"]),
     u: () => signInBrowser(it, "uma", ["auditor"]),
+    d: () => signInBrowser(it, "dora", ["director"]),
     k: () => bindScreen(it, "hall"),
     t: async () => it.web,
     s: async () => it.socket,
@@ -70,8 +85,10 @@ test("every route admits exactly the callers in the permission matrix", async ()
       const isNotTheirs = role === "l" && response.json?.with?.shared !== undefined;
       const shut = response.status === 401 || (response.status === 403 && !isNotTheirs);
       // A route that is open to any signed-in user ("p") is also open to every staff role, each of which is
-      // one letter of "lochnu".
-      const may = allowed.includes(role) || (allowed.includes("p") && "lochnu".includes(role));
+      // one letter of "lochnud".
+      const may =
+        (role === "d" ? admitsDirector(allowed) : allowed.includes(role)) ||
+        (allowed.includes("p") && "lochnud".includes(role));
       assert.equal(!shut, may, `${role} at ${route}: ${response.status}`);
       if (shut) {
         assert.equal(proposed(), before, `${role} at ${route} changed something`);

@@ -19,6 +19,7 @@ const staff = {
   cashier: { roles: ["cashier"] },
   operator: { roles: ["operator"] },
   auditor: { roles: ["auditor"] },
+  director: { roles: ["director"] },
   head: { roles: ["department-head"], scope },
   "site-administrator": { roles: ["administrator"], scope },
   "department-administrator": { roles: ["administrator"], scope: { departments: ["maths"] } },

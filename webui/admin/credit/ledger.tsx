@@ -4,8 +4,9 @@ import { useSearchParams } from "wouter";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
 import { useApi } from "../../shared/queries.ts";
-import { ErrorAlert, Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { ErrorAlert, Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { Verdict } from "../parts/marks.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
@@ -30,7 +31,6 @@ export function LedgerPage() {
       <PageHead title={say("admin.page.ledger")} hint={say("admin.ledger.hint")} />
       <Stack gap="sm">
         <Allowed to="ledger.verify">
-          <LedgerMistakes />
           <Verification />
         </Allowed>
         {login === undefined ? (
@@ -46,8 +46,8 @@ export function LedgerPage() {
   );
 }
 
-/** Starts a ledger verification and shows its progress. It keeps running on the box if the page is closed. */
-function Verification() {
+/** Says whether the ledger is right, and starts a verification, which goes on if the page is closed. */
+export function Verification() {
   const { say } = useWords();
   const { data } = useApi("GET /api/v1/ledger/verification/progress", {
     refetchInterval: ({ state }) => (state.data?.running ? runningPollMs : slowPollMs),
@@ -55,6 +55,7 @@ function Verification() {
   const start = useApiAction("POST /api/v1/ledger/verification", {});
   return (
     <>
+      <LedgerMistakes />
       <Group justify="space-between" gap="xs" component="section" aria-label={say("admin.verify")}>
         <Box role="status" flex="1 1 280px">
           {data && <VerificationStatus {...data} />}
@@ -91,16 +92,15 @@ function VerificationStatus({ running, last }: Answer<"GET /api/v1/ledger/verifi
       </Stack>
     );
   if (!last) return <Text size="sm">{say("admin.verify.hint")}</Text>;
-  const checkedAt = <Hint>{say("verify.at", { at: when(last.at) })}</Hint>;
+  const checkedAt = say("verify.at", { at: when(last.at) });
   return last.ok ? (
-    <Group gap="xs">
-      <StatusBadge tone="ready">{say("ledger.right", { n: last.rows ?? 0 })}</StatusBadge>
+    <Verdict tone="ready" answer={say("ledger.right", { n: last.rows ?? 0 })}>
       {checkedAt}
-    </Group>
+    </Verdict>
   ) : (
     <ErrorAlert role="alert">
       {last.sentence}
-      {checkedAt}
+      <Hint>{checkedAt}</Hint>
     </ErrorAlert>
   );
 }

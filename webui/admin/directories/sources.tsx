@@ -8,6 +8,7 @@ import { AddButton } from "../../shared/buttons.tsx";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { UserImportButton } from "../lists/import-people.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
@@ -43,6 +44,7 @@ export function SourcesPage() {
         <UserImportButton />
         <AddButton onClick={aside.add}>{say("source.add")}</AddButton>
       </PageHead>
+      <ActivityOffer />
       <DataTable
         name={say("admin.page.sources")}
         columns={buildColumns(words, aside.addressOf)}

@@ -1,9 +1,8 @@
-// The console's home page, which fits on one screen: the operator's tasks, the month's cost, and the
-// printers.
-import { Button } from "@mantine/core";
+// The console's home page. Each of the operator's roles has its question answered first; then come the tasks, and
+// each role's details.
+import { Button, Stack } from "@mantine/core";
 import { IconCashRegister, IconPlus } from "@tabler/icons-react";
-import { useEffect } from "react";
-import { Link, Redirect } from "wouter";
+import { Link } from "wouter";
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { useSession } from "../../shared/session.tsx";
@@ -16,32 +15,22 @@ import { Inbox } from "./inbox.tsx";
 import { PrinterTiles } from "./printer-tiles.tsx";
 
 const MonthCost = lazySection(() => import("./month-cost.tsx").then((file) => file.MonthCost), 300);
+const BudgetVerdict = lazySection(() => import("./head-home.tsx").then((file) => file.BudgetVerdict), 32);
+const HeadHome = lazySection(() => import("./head-home.tsx").then((file) => file.HeadHome));
+const Verification = lazySection(() => import("../credit/ledger.tsx").then((file) => file.Verification), 32);
+const AuditHome = lazySection(() => import("./audit-home.tsx").then((file) => file.AuditHome));
+const HomeDesk = lazySection(() => import("../tills/desk.tsx").then((file) => file.HomeDesk));
 
-/** True if the console was opened at its home URL, until that first page has been shown. */
-let isArrival = /^\/admin\/?$/.test(globalThis.location?.pathname ?? "");
-
-/**
- * An operator who is only a cashier is sent to the cash desk on opening the console, but can still open the
- * home page from the menu.
- */
 export function HomePage() {
-  const may = usePermissions();
-  useEffect(() => {
-    isArrival = false;
-  }, []);
-  return isArrival && may("money.add") && !may("jobs.see") ? (
-    <Redirect to="/admin/cash-desk" replace />
-  ) : (
-    <Home />
-  );
-}
-
-function Home() {
   const { say, language } = useWords();
   const today = dateFormat(language, { weekday: "long", day: "numeric", month: "long" }, useZone()).format(
     Date.now(),
   );
-  const { name } = useSession();
+  const { name, roles } = useSession();
+  const may = usePermissions();
+  const isHead = roles.includes("director") || roles.includes("department-head");
+  const isAuditor = roles.includes("auditor");
+  const isCashier = roles.includes("cashier");
   return (
     <>
       <PageHead title={say("admin.home.hello", { name })} beside={today}>
@@ -55,7 +44,7 @@ function Home() {
             {say("home.add-person")}
           </Button>
         </Allowed>
-        <Allowed to="money.add">
+        {may("money.add") && !isCashier && (
           <Button
             component={Link}
             href="/admin/cash-desk"
@@ -63,21 +52,23 @@ function Home() {
           >
             {say("home.take-payment")}
           </Button>
-        </Allowed>
+        )}
       </PageHead>
       <div className={classes.home}>
         <Allowed to="settings.change">
           <UnfinishedSetupNotice />
         </Allowed>
+        {isHead && <BudgetVerdict />}
+        {isAuditor && may("ledger.verify") && <Verification />}
         <div className={classes.columns}>
-          <Inbox />
-          <Allowed to="reports.see">
-            <MonthCost />
-          </Allowed>
+          <Stack>
+            {isCashier ? <HomeDesk /> : <Inbox isQuiet={isHead || isAuditor} />}
+            {isAuditor && <AuditHome />}
+          </Stack>
+          {isCashier ? <Inbox /> : may("reports.see") && !isHead && <MonthCost />}
         </div>
-        <Allowed to="printers.see">
-          <PrinterTiles />
-        </Allowed>
+        {isHead && <HeadHome />}
+        {may("printers.see") && <PrinterTiles />}
       </div>
     </>
   );

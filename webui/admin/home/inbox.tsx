@@ -8,7 +8,7 @@ import { useContext, useState } from "react";
 import type { TaskView } from "../../../daemon/features/home/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { Hint, LoadError } from "../../shared/states.tsx";
+import { Hint, LoadError, Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { aboutQuery } from "../diagnosis/queries.ts";
 import { Count } from "../parts/marks.tsx";
@@ -19,16 +19,18 @@ import { FindFixContext, isLocalFix } from "./fixes.ts";
 import classes from "./home.module.css";
 import { RefundLine, ShortageLine } from "./money-tasks.tsx";
 import { useFindingTasks, useInbox } from "./queries.ts";
-import { type TaskOf, TaskLine, TaskLink, useRecent } from "./task-line.tsx";
+import { type TaskOf, TaskButton, TaskLine, TaskLink, useRecent } from "./task-line.tsx";
 
 const shownAtFirst = 5;
 const findingsPerPage = 25;
 
-export function Inbox() {
+/** With `isQuiet`, an empty inbox is left out. */
+export function Inbox({ isQuiet }: { readonly isQuiet?: boolean }) {
   const { say, count } = useWords();
   const { tasks, total, error } = useInbox(useContext(FindFixContext));
   const [showsAll, { toggle }] = useDisclosure(false);
   if (error && !tasks) return <LoadError error={error} />;
+  if (isQuiet && total === 0) return null;
   const others = (tasks?.length ?? 0) - shownAtFirst;
   const moreButton = others > 0 && (
     <Button variant="subtle" size="compact-sm" aria-expanded={showsAll} onClick={toggle}>
@@ -203,9 +205,9 @@ function FindingLine({ task: { finding, why } }: TaskOf<"finding">) {
       {fix && !isElsewhere ? (
         <TaskLink href={fix.at}>{say(fix.label)}</TaskLink>
       ) : (
-        <Button variant="default" size="xs" className={classes.fix} aria-expanded={isOpen} onClick={toggle}>
+        <TaskButton aria-expanded={isOpen} onClick={toggle}>
           {say("home.advice")}
-        </Button>
+        </TaskButton>
       )}
     </TaskLine>
   );
@@ -228,9 +230,9 @@ function FoldedFindingsLine({ task }: TaskOf<"finding">) {
       why={[why]}
       below={isOpen && <SimilarFindings task={task} />}
     >
-      <Button variant="default" size="xs" className={classes.fix} aria-expanded={isOpen} onClick={toggle}>
+      <TaskButton aria-expanded={isOpen} onClick={toggle}>
         {say("home.similar.show")}
-      </Button>
+      </TaskButton>
     </TaskLine>
   );
 }
@@ -239,7 +241,7 @@ function SimilarFindings({ task: { finding } }: TaskOf<"finding">) {
   const { say } = useWords();
   const { data, error } = useFindingTasks(finding.code);
   const [limit, setLimit] = useState(findingsPerPage);
-  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={120} />;
+  if (!data) return <Pending error={error} />;
   const tasks = data.tasks.filter((task) => task.kind === "finding" && task.finding.level === finding.level);
   return (
     <>

@@ -9,9 +9,10 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./home.module.css";
-import { TaskLine, type TaskOf, useRecent } from "./task-line.tsx";
+import { TaskButton, TaskLine, TaskLink, type TaskOf, useRecent } from "./task-line.tsx";
 
 const ReasonForm = lazy(() => import("./reason-form.tsx").then((file) => ({ default: file.ReasonForm })));
 
@@ -68,6 +69,7 @@ export function ShortageLine({ task }: TaskOf<"shortage">) {
   const { till, title, line, missing, expected, cashier, at } = task;
   const { say, money } = useWords();
   const [isOpen, { toggle }] = useDisclosure(false);
+  const mayExplain = usePermissions()("money.correct");
   const form = isOpen && (
     <Suspense>
       <ReasonForm
@@ -93,9 +95,13 @@ export function ShortageLine({ task }: TaskOf<"shortage">) {
       ]}
       below={form}
     >
-      <Button variant="default" size="xs" className={classes.fix} aria-expanded={isOpen} onClick={toggle}>
-        {say("home.shortage.fix")}
-      </Button>
+      {mayExplain ? (
+        <TaskButton aria-expanded={isOpen} onClick={toggle}>
+          {say("home.shortage.fix")}
+        </TaskButton>
+      ) : (
+        <TaskLink href={`/admin/cash-desk/closings?till=${till}`}>{say("home.shortage.see")}</TaskLink>
+      )}
     </TaskLine>
   );
 }

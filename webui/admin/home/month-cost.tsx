@@ -1,22 +1,21 @@
 // The month's cost so far, against the same date of last year.
-import { Anchor, Skeleton, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import { Allowed } from "../parts/permissions.tsx";
 import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
 import { dateFormat, formatDay } from "../../../daemon/words/format.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Pending } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Curve, type CurvePoint } from "../parts/curve.tsx";
 import { Figure, Figures, Headline } from "../parts/record.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section, SectionLink } from "../parts/section.tsx";
 import { monthQuery } from "./queries.ts";
 
 export function MonthCost() {
   const words = useWords();
   const { say, money, count, language } = words;
   const { data, error } = useQuery(monthQuery);
-  if (!data) return error ? <ProblemNotice error={error} /> : <Skeleton h={300} />;
+  if (!data) return <Pending error={error} height={300} />;
   const { month, cost, pages, color, paidIn, costs, costsBefore } = data;
   const before = costsBefore?.[costs.length - 1] ?? costsBefore?.at(-1) ?? 0;
   const title = say("home.month", {
@@ -24,11 +23,7 @@ export function MonthCost() {
   });
   const percent = (share: number, signDisplay: "auto" | "exceptZero"): string =>
     share.toLocaleString(language, { style: "percent", signDisplay });
-  const reportLink = (
-    <Anchor component={Link} href="/admin/reports/departments" fz={13} fw={500}>
-      {say("home.month.report")}
-    </Anchor>
-  );
+  const reportLink = <SectionLink href="/admin/reports/departments">{say("home.month.report")}</SectionLink>;
   return (
     <Section title={title} aside={reportLink} isBare>
       <Stack gap={8}>
@@ -47,9 +42,7 @@ export function MonthCost() {
           <Figure name={say("home.month.paid-in")} value={money(paidIn)} />
         </Figures>
         <Allowed to="people.see">
-          <Anchor component={Link} href="/admin/accounts?show=quota-used-up" fz={13} fw={500}>
-            {say("home.quotas")}
-          </Anchor>
+          <SectionLink href="/admin/accounts?show=quota-used-up">{say("home.quotas")}</SectionLink>
         </Allowed>
       </Stack>
     </Section>

@@ -1,12 +1,12 @@
 // The printers as tiles, with those that need a visit first.
-import { Anchor, Skeleton, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { supplyLevelText, supplyName } from "../../../daemon/words/supplies.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section, SectionLink } from "../parts/section.tsx";
 import { printerUrl } from "../parts/urls.ts";
 import { PrinterDrawing } from "../printers/printer-drawing.tsx";
 import {
@@ -22,13 +22,13 @@ import { printerStatesQuery } from "./queries.ts";
 export function PrinterTiles() {
   const { say, count } = useWords();
   const { data, error } = useQuery(printerStatesQuery);
-  if (!data) return error ? <ProblemNotice error={error} /> : <Skeleton h={120} />;
+  if (!data) return <Pending error={error} />;
   const { printers, total, working } = data;
   if (total === 0) return null;
   const listLink = (
-    <Anchor component={Link} href="/admin/printers" fz={13} fw={500}>
+    <SectionLink href="/admin/printers">
       {say("home.working", { working: count(working), total: count(total) })}
-    </Anchor>
+    </SectionLink>
   );
   return (
     <Section title={say("admin.page.printers")} aside={listLink} isBare>

@@ -40,3 +40,6 @@ export const monthQuery = apiQuery("GET /api/v1/overview/month", {
 });
 
 export const printerStatesQuery = apiQuery("GET /api/v1/printer-states", { refetchInterval: slowPollMs });
+
+/** For what is too costly to read again after every print. */
+export const rarely = { meta: { isCostly: () => true }, refetchInterval: slowPollMs };

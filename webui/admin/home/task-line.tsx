@@ -46,6 +46,10 @@ export function TaskLine({ tone, icon, what, why, below, children }: Props) {
   );
 }
 
+export const TaskButton = (props: { readonly onClick: () => void; readonly children: string }) => (
+  <Button variant="default" size="xs" className={classes.fix} {...props} />
+);
+
 export const TaskLink = ({ href, children }: { readonly href: string; readonly children: string }) => (
   <Button component={Link} href={href} variant="default" size="xs" className={classes.fix}>
     {children}

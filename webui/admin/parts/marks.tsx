@@ -1,6 +1,8 @@
 // Small graphics shown beside a text: a person's initials, an icon on a tinted background, a count.
+import { Group, Text } from "@mantine/core";
 import type { Icon } from "@tabler/icons-react";
 import type { Tone } from "../../shared/theme.ts";
+import { toneIcons } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./marks.module.css";
 
@@ -36,3 +38,19 @@ export function Count({ value, isStrong }: { readonly value: number; readonly is
     </span>
   );
 }
+
+interface VerdictProps {
+  readonly tone: Tone;
+  readonly answer: string;
+  readonly children?: string;
+}
+
+/** The sentence that answers a page's question, followed by a detail. */
+export const Verdict = ({ tone, answer, children }: VerdictProps) => (
+  <Group gap="xs" wrap="nowrap">
+    <Glyph Icon={toneIcons[tone]} tone={tone} />
+    <Text fz={16}>
+      <b>{answer}</b> {children}
+    </Text>
+  </Group>
+);

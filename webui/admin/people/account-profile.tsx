@@ -7,6 +7,7 @@ import { callApi } from "../../shared/api.ts";
 import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { TextField } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
@@ -106,6 +107,7 @@ export function AccountSettings({ user }: Props) {
           ))}
         </Facts>
       </Section>
+      <ActivityOffer user={user} />
       <Section title={say("person.printing")}>
         <Facts>
           <SwitchFact

@@ -18,6 +18,7 @@ const offeredRoles = {
   "department-head": true,
   technician: true,
   auditor: true,
+  director: true,
 } satisfies Record<Role, true>;
 const roles = Object.keys(offeredRoles) as readonly Role[];
 const maxUnits = maxItemsOf("PATCH /api/v1/users/{login}", "scope.sites");

@@ -5,6 +5,7 @@ import { useDisclosure } from "@mantine/hooks";
 import { IconUserPlus } from "@tabler/icons-react";
 import { useSearchParams } from "wouter";
 import { AddButton } from "../../shared/buttons.tsx";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { UserImportButton } from "../lists/import-people.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -60,6 +61,7 @@ export function AccountsPage() {
           <AddButton onClick={aside.add}>{say("admin.accounts.add")}</AddButton>
         </Allowed>
       </PageHead>
+      <ActivityOffer />
       <PeopleList
         name={say("admin.page.accounts")}
         narrow={groupFilters[group]}

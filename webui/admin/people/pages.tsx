@@ -30,6 +30,7 @@ const unitListPage = (kind: (typeof unitKinds)[number]): ConsolePage => ({
   title: unitListTitle(kind),
   permissions: ["people.see"],
   help: "people#units",
+  fixes: kind === "activity" ? [{ codes: ["activity-unasked"], label: "admin.fix.activities" }] : [],
   // biome-ignore lint/correctness/noComponentHookFactories: made once, when the file loads
   Page: () => <UnitsPage key={kind} kind={kind} />,
 });

@@ -9,6 +9,7 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { describeOutcome } from "../parts/bulk-result.ts";
 import { Aside } from "../parts/drawer.tsx";
@@ -30,6 +31,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
           <AddMemberForm unit={unit} />
         </Allowed>
       )}
+      {unit.kind === "activity" && <ActivityOffer activity={unit.name} />}
       <PeopleList
         name={say("unit.members")}
         narrow={{ [unit.kind]: unit.name }}

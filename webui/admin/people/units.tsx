@@ -11,6 +11,7 @@ import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
+import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { Aside, AsideButton, useAside } from "../parts/drawer.tsx";
@@ -50,6 +51,7 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
           <AddButton onClick={aside.add}>{say(`units.add.${kind}`)}</AddButton>
         </Allowed>
       </PageHead>
+      {kind === "activity" && <ActivityOffer />}
       <DataTable
         name={say(unitListTitle(kind))}
         columns={columns}

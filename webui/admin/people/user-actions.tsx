@@ -26,7 +26,7 @@ const actionKinds = ["top-up", "adjust", "department", "groups", "limit", "close
 type ActionKind = (typeof actionKinds)[number];
 
 /** The console adds and removes groups. It never replaces all groups of a person. */
-type ListAct = Exclude<UserAct, { act: "groups" }>;
+type ListAct = Exclude<UserAct, { act: "groups" | "ask-activity" }>;
 
 const permissionFor = (form: ActionKind): Permission =>
   form === "adjust" ? "money.correct" : "people.change";

@@ -82,13 +82,7 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
         <AuditFilters list={list} onlyLimits={onlyLimits} />
         {error && <LoadError error={error} />}
         {entries?.length === 0 && <EmptyState title={say("audit.none")}>{say("audit.none.hint")}</EmptyState>}
-        {entries && entries.length > 0 && (
-          <ul className={classes.entries} aria-label={say(`menu.audit.${list}`)}>
-            {entries.map((entry) => (
-              <AuditLine key={entry.id} entry={entry} />
-            ))}
-          </ul>
-        )}
+        {entries && entries.length > 0 && <AuditLines list={list} entries={entries} />}
         {hasNextPage && (
           <Button
             variant="default"
@@ -143,6 +137,17 @@ function AuditFilters({ list, onlyLimits }: ListProps) {
         {...bind("search")}
       />
     </div>
+  );
+}
+
+export function AuditLines({ list, entries }: ListProps & Pick<AuditPage, "entries">) {
+  const { say } = useWords();
+  return (
+    <ul className={classes.entries} aria-label={say(`menu.audit.${list}`)}>
+      {entries.map((entry) => (
+        <AuditLine key={entry.id} entry={entry} />
+      ))}
+    </ul>
   );
 }
 

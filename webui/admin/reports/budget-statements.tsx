@@ -1,6 +1,5 @@
 // Closed months: closes the next one, and offers each budget's statement and the journal as files.
-import { Alert, Button, Stack, Text } from "@mantine/core";
-import { useState } from "react";
+import { Alert, Stack, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { BudgetStatementView } from "../../../daemon/features/reports/routes/budget-statements.ts";
 import { formatMonth } from "../../../daemon/words/format.ts";
@@ -12,7 +11,7 @@ import { StatementLinks } from "../../shared/statement-links.tsx";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, AsideButton } from "../parts/drawer.tsx";
+import { AsideButton } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { AccountingExport } from "./accounting-export.tsx";
@@ -36,7 +35,13 @@ export function BudgetStatementsPage() {
         </Allowed>
         <Allowed to="prices.change">
           {closable !== undefined && (
-            <CloseMonthButton key={closable} month={closable} onClosed={() => setSearch({})} />
+            <AsideButton
+              key={closable}
+              variant="filled"
+              label={say("statement.close", { month: formatMonth(language, closable) })}
+            >
+              <MonthClosing month={closable} onClosed={() => setSearch({})} />
+            </AsideButton>
           )}
         </Allowed>
       </PageHead>
@@ -77,33 +82,26 @@ function JournalLinks({ month }: { readonly month: string }) {
 }
 
 /** Asks first, because a month cannot be reopened. */
-function CloseMonthButton({ month, onClosed }: { readonly month: string; readonly onClosed: () => void }) {
-  const { say, language } = useWords();
-  const [isAsking, setAsking] = useState(false);
+function MonthClosing({ month, onClosed }: { readonly month: string; readonly onClosed: () => void }) {
+  const { say } = useWords();
   const close = useApiAction("PUT /api/v1/closed-months/{month}", { params: { month } }, onClosed);
-  const { data } = useApi("GET /api/v1/budgets", { enabled: isAsking });
+  const { data } = useApi("GET /api/v1/budgets");
   const uncoded = data?.budgets.flatMap(({ code, title }) => (code ? [] : [title])) ?? [];
-  const label = say("statement.close", { month: formatMonth(language, month) });
   return (
-    <>
-      <Button onClick={() => setAsking(true)}>{label}</Button>
-      <Aside title={label} opened={isAsking} close={() => setAsking(false)}>
-        <Stack align="flex-start">
-          <Text>{say("statement.close.hint")}</Text>
-          {uncoded.length > 0 && (
-            <Text fw={550}>
-              {say("statement.close.uncoded", {
-                names: [...uncoded.slice(0, 10), ...(uncoded.length > 10 ? ["…"] : [])].join(", "),
-              })}
-            </Text>
-          )}
-          <ProblemNotice error={close.error} />
-          <ActionButton action={close} variant="filled">
-            {say("statement.close.confirm")}
-          </ActionButton>
-        </Stack>
-      </Aside>
-    </>
+    <Stack align="flex-start">
+      <Text>{say("statement.close.hint")}</Text>
+      {uncoded.length > 0 && (
+        <Text fw={550}>
+          {say("statement.close.uncoded", {
+            names: [...uncoded.slice(0, 10), ...(uncoded.length > 10 ? ["…"] : [])].join(", "),
+          })}
+        </Text>
+      )}
+      <ProblemNotice error={close.error} />
+      <ActionButton action={close} variant="filled">
+        {say("statement.close.confirm")}
+      </ActionButton>
+    </Stack>
   );
 }
 

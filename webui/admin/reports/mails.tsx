@@ -16,7 +16,7 @@ import { SettingLink } from "../parts/setting-link.tsx";
 import { listReportsOf, tabNames } from "./report-address.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 
-const roles = ["administrator", "operator", "cashier", "technician", "auditor"] as const;
+const roles = ["administrator", "operator", "cashier", "technician", "auditor", "director"] as const;
 
 /** Converts between roles and their translated labels, for the recipient field and the list. */
 function useRoleLabels() {

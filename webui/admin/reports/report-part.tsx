@@ -1,10 +1,8 @@
 // Excerpt of this month's report for use on another page: its largest rows and a link to the full report.
-import { Anchor } from "@mantine/core";
-import { Link } from "wouter";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
-import { ReportBars } from "./bars.tsx";
+import { Section, SectionLink } from "../parts/section.tsx";
+import { ReportTable } from "./report-table.tsx";
 import { type ReportName, reportUrl } from "./report-address.ts";
 
 interface Props {
@@ -23,14 +21,10 @@ export function ReportExcerpt({ name, query = {} }: Props) {
     keepsPrevious: true,
   });
   if (!data || data.rows.length === 0) return null;
-  const fullReportLink = (
-    <Anchor component={Link} href={reportUrl(name, query)} size="sm">
-      {say("report.whole")}
-    </Anchor>
-  );
+  const fullReportLink = <SectionLink href={reportUrl(name, query)}>{say("report.whole")}</SectionLink>;
   return (
     <Section title={`${data.title} · ${say("report.month")}`} aside={fullReportLink}>
-      <ReportBars report={data} most={maxShown} />
+      <ReportTable report={data} query={query} />
     </Section>
   );
 }

@@ -8,9 +8,8 @@ import type { ReportView } from "../../../daemon/features/reports/routes/reports
 import { costColumnAt, formatCents, formatShare } from "../../../daemon/words/costs.ts";
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { useWords, type Words } from "../../shared/words.tsx";
 import { Bar } from "../../shared/bar.tsx";
-import { formatReportValue } from "./bars.tsx";
 import { buildDrillDownUrl } from "./drill-down.ts";
 import classes from "./report.module.css";
 
@@ -24,9 +23,9 @@ interface ReportTableProps {
   /** The report's active filters. */
   readonly query: Readonly<Record<string, string>>;
   /** If true, the bars show pages instead of costs. */
-  readonly isByPages: boolean;
+  readonly isByPages?: boolean;
   /** Sorts the rows by the length of their bars, instead of keeping the order of the report. */
-  readonly isLongestFirst: boolean;
+  readonly isLongestFirst?: boolean;
 }
 
 /**
@@ -178,4 +177,15 @@ function DrillDownLink({ address, isSame = false, children }: DrillDownLinkProps
       {children}
     </a>
   );
+}
+
+/** Formats a report value according to its column's kind. */
+function formatReportValue({ count, money, language }: Words, value: number | null, kind?: string): string {
+  if (value === null) return "";
+  if (kind === "money") return money(Math.round(value));
+  if (kind === "date") return dateFormat(language, { dateStyle: "medium" }, "UTC").format(value);
+  if (kind === "time")
+    return dateFormat(language, { dateStyle: "medium", timeStyle: "short" }, "UTC").format(value);
+  if (kind !== "decimal" && kind !== "percent") return count(value);
+  return value.toLocaleString(language, { style: kind, minimumFractionDigits: 2, maximumFractionDigits: 2 });
 }

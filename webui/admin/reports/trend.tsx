@@ -16,7 +16,7 @@ interface TrendProps {
   readonly measure: keyof Measures;
   readonly isSchoolYear: boolean;
   /** The total allocated to all budgets in this school year. */
-  readonly budget: number | undefined;
+  readonly budget?: number | undefined;
 }
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

@@ -2,9 +2,8 @@
 // offers a year's archive for download, which can be verified without Quoin.
 import { DownloadLink } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { SelectField } from "../../shared/select-field.tsx";
 import { LoadError } from "../../shared/states.tsx";
-import { TillList } from "./tills.tsx";
+import { TillList, TillSelect } from "./tills.tsx";
 import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
@@ -18,7 +17,7 @@ import { tillsQuery } from "./desk.tsx";
 
 export function ClosingsPage() {
   const { say } = useWords();
-  const [search, setSearch] = useSearchParams();
+  const [search] = useSearchParams();
   const { data: tillList } = useQuery(tillsQuery);
   const till = search.get("till") ?? tillList?.tills[0]?.name;
   const { data, error } = useApi("GET /api/v1/tills/{till}/lines", {
@@ -43,16 +42,7 @@ export function ClosingsPage() {
         rows={tillList && tillList.tills.length === 0 ? [] : data?.lines}
         keyOf={({ id }) => id}
         empty={{ title: say("till.closings.none"), hint: say("till.closings.none.hint") }}
-        tools={
-          (tillList?.tills.length ?? 0) > 1 && (
-            <SelectField
-              aria-label={say("till.choose")}
-              data={(tillList?.tills ?? []).map(({ name, title }) => ({ value: name, label: title }))}
-              value={till}
-              change={(name) => setSearch({ till: name })}
-            />
-          )
-        }
+        tools={<TillSelect tills={tillList?.tills ?? []} value={till} />}
       />
       {/* Cashiers must not see the expected amounts before they count. */}
       <Allowed to="money.see">
@@ -69,22 +59,7 @@ export function ClosingsPage() {
 const totalsOf = ({ closing, counted }: TillLineView) =>
   closing ?? counted ?? { receipts: 0, taken: 0, back: 0 };
 
-const grandTotalOf = ({ closing }: TillLineView): number =>
-  closing ? closing.ever.taken - closing.ever.back : 0;
-
-function buildColumns({ say, money, count, moment, language }: Words): Column<TillLineView>[] {
-  const amountColumn = (
-    key: string,
-    head: string,
-    amountOf: (line: TillLineView) => number,
-  ): Column<TillLineView> => ({
-    key,
-    head,
-    figures: true,
-    text: (line) => money(amountOf(line)),
-    sort: amountOf,
-    cell: (line) => amountOf(line) / 10_000,
-  });
+function buildColumns({ say, count, moment, language }: Words): Column<TillLineView>[] {
   return [
     {
       key: "what",
@@ -108,16 +83,13 @@ function buildColumns({ say, money, count, moment, language }: Words): Column<Ti
       text: (line) => count(totalsOf(line).receipts),
       sort: (line) => totalsOf(line).receipts,
     },
-    amountColumn("taken", say("till.taken"), (line) => totalsOf(line).taken),
-    amountColumn("back", say("till.back"), (line) => totalsOf(line).back),
-    amountColumn("difference", say("till.act.difference"), (line) => line.difference ?? 0),
+    { key: "taken", head: say("till.taken"), amount: (line) => totalsOf(line).taken },
+    { key: "back", head: say("till.back"), amount: (line) => totalsOf(line).back },
+    { key: "difference", head: say("till.act.difference"), amount: (line) => line.difference ?? 0 },
     {
       key: "ever",
       head: say("till.ever"),
-      figures: true,
-      sort: grandTotalOf,
-      text: (line) => (line.closing ? money(grandTotalOf(line)) : ""),
-      cell: (line) => (line.closing ? grandTotalOf(line) / 10_000 : ""),
+      amount: ({ closing }) => closing && closing.ever.taken - closing.ever.back,
     },
   ];
 }

@@ -25,18 +25,18 @@ export function DepositForm({ till, close }: Props) {
   const form = useFields(initialAmounts);
   const deposit = useApiAction(
     "POST /api/v1/tills/{till}/deposits",
-    (body: Amounts) => ({ params: { till: till.name }, body: omitUndefined(body) }),
+    { params: { till: till.name }, body: omitUndefined(form.values) },
     close,
   );
   return (
-    <Form action={deposit} onSubmit={form.onSubmit((amounts) => deposit.mutate(amounts))}>
+    <Form action={deposit}>
       <Text>{say("till.empty.hint")}</Text>
       {paymentForms.map((kind, i) => (
         <MoneyInput
           key={kind}
           label={say(`till.form.${kind}`)}
           first={initialAmounts[kind] ?? 0}
-          onAmount={(amount) => form.setFieldValue(kind, amount)}
+          onAmount={form.set(kind)}
           {...(i === 0 ? { "data-autofocus": true } : {})}
         />
       ))}
@@ -45,47 +45,49 @@ export function DepositForm({ till, close }: Props) {
   );
 }
 
-/** Form for the amount counted in a till. It hides the expected sum until the cashier has counted. */
-export function CountForm({ till }: Pick<Props, "till">) {
+/** Form for the amount counted in a till or a coin acceptor. It hides the expected sum until then. */
+export function CountForm({ till, close }: Props) {
   const { say, money } = useWords();
-  const float = till.open?.float ?? 0;
+  const texts = till.automatic ? "coins" : "till";
+  const kinds = till.automatic ? (["cash"] as const) : paymentForms;
+  const float = till.automatic ? 0 : (till.open?.float ?? 0);
   const form = useFields({ amounts: {} as Amounts, left: float as number | undefined });
   const { amounts, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
   const count = useApiAction(
     "POST /api/v1/tills/{till}/count",
-    (body: Amounts & { left?: number | undefined }) => ({
+    {
       params: { till: till.name },
-      body: omitUndefined(body),
-    }),
+      body: omitUndefined({ ...amounts, left: left ?? (till.automatic ? 0 : undefined) }),
+    },
+    close,
   );
-  const counted = paymentForms.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
-  const difference = counted - paymentForms.reduce((sum, kind) => sum + till.held[kind], 0);
-  const resetConfirmation = (): void => setConfirming(false);
+  const counted = kinds.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
+  const difference = counted - kinds.reduce((sum, kind) => sum + till.held[kind], 0);
   return (
     <Form
       action={count}
       isReady={amounts.cash !== undefined}
       onSubmit={() => {
         if (difference !== 0 && !isConfirming) setConfirming(true);
-        else count.mutate({ ...amounts, left });
+        else count.mutate();
       }}
     >
-      {paymentForms.map((kind, i) => (
+      {kinds.map((kind, i) => (
         <MoneyInput
           key={kind}
-          label={say(`till.form.${kind}`)}
+          label={say(till.automatic ? "coins.counted" : `till.form.${kind}`)}
           description={kind === "cash" ? say("till.count.hint") : undefined}
           onAmount={(amount) => {
             form.setValues({ amounts: { ...amounts, [kind]: amount } });
-            resetConfirmation();
+            setConfirming(false);
           }}
           {...(i === 0 ? { "data-autofocus": true } : {})}
         />
       ))}
       <MoneyInput
-        label={say("till.left")}
-        description={say("till.left.hint")}
+        label={say(`${texts}.left`)}
+        description={say(`${texts}.left.hint`)}
         first={float}
         onAmount={form.set("left")}
       />
@@ -94,7 +96,7 @@ export function CountForm({ till }: Pick<Props, "till">) {
           {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}
         </Alert>
       )}
-      <FormFoot label={say(isConfirming ? "till.count.sure" : "till.count.act")} />
+      <FormFoot label={say(isConfirming ? "till.count.sure" : `${texts}.count.act`)} />
     </Form>
   );
 }

@@ -1,6 +1,6 @@
 // The cash desk page, built to serve waiting customers quickly: the cashier reads a card or types a name,
 // types the amount, and presses Enter.
-import { Alert, Anchor, SimpleGrid, Stack } from "@mantine/core";
+import { Alert, Anchor, Group, SimpleGrid, Stack } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
@@ -11,65 +11,73 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { apiQuery } from "../../shared/queries.ts";
-import { SelectField } from "../../shared/select-field.tsx";
 import { useSession } from "../../shared/session.tsx";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AsideButton } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section, SectionLink } from "../parts/section.tsx";
 import { CoinAcceptors } from "./coin-acceptors.tsx";
 import { CountForm, DepositForm } from "./count.tsx";
 import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
-import { TillList } from "./tills.tsx";
+import { TillList, TillSelect } from "./tills.tsx";
 
 export const tillsQuery = apiQuery("GET /api/v1/tills");
 
-/**
- * Shows one of this box's tills: the one named in the URL, else the one this cashier opened, else the first.
- */
-export function CashDeskPage() {
-  const { say } = useWords();
+/** Chooses one of this box's tills: the one named in the URL, else the one this cashier opened, else the first. */
+function useTills() {
   const { login } = useSession();
-  const [search, setSearch] = useSearchParams();
+  const [search] = useSearchParams();
   const { data, error } = useQuery(tillsQuery);
-  if (error && !data) return <LoadError error={error} />;
-  const [automatic, manned] = [true, false].map((isAutomatic) =>
-    (data?.tills ?? []).filter((till) => till.automatic === isAutomatic),
-  );
-  const localTills = (manned ?? []).filter((till) => till.here);
+  const localTills = data?.tills.filter(({ automatic, here }) => here && !automatic) ?? [];
   const till =
     localTills.find(({ name }) => name === search.get("till")) ??
     localTills.find(({ open }) => open?.by === login) ??
     localTills[0];
+  return { tills: data?.tills, localTills, till, error };
+}
+
+export function CashDeskPage() {
+  const { say } = useWords();
+  const { tills, till } = useTills();
   return (
     <>
       <PageHead title={till ? say("till.named", { name: till.title }) : say("admin.page.cash-desk")}>
-        {localTills.length > 1 && (
-          <SelectField
-            aria-label={say("till.choose")}
-            data={localTills.map(({ name, title }) => ({ value: name, label: title }))}
-            value={till?.name}
-            change={(name) => setSearch({ till: name })}
-          />
-        )}
-        {till?.open && <ClosingButtons till={till} />}
+        <TillControls />
       </PageHead>
       <Stack>
-        {data && !till && <EmptyState title={say("till.none")}>{say("till.none.hint")}</EmptyState>}
-        {till && !till.open && <OpeningForm key={till.name} till={till} />}
-        {till?.open && <OpenTill key={till.name} till={till} />}
-        <CoinAcceptors tills={automatic ?? []} />
-        <Allowed to="local.change">{manned && data && <TillList tills={manned} />}</Allowed>
+        <Desk columns={2} />
+        <CoinAcceptors tills={tills?.filter(({ automatic }) => automatic) ?? []} />
+        <Allowed to="local.change">
+          {tills && <TillList tills={tills.filter(({ automatic }) => !automatic)} />}
+        </Allowed>
       </Stack>
     </>
   );
 }
 
-function OpenTill({ till }: { readonly till: TillView }) {
+export function HomeDesk() {
+  const { say } = useWords();
+  const { till } = useTills();
+  return (
+    <>
+      <Desk columns={1} />
+      <Group gap="xs">
+        <TillControls />
+        {till && <SectionLink href="/admin/cash-desk">{say("till.named", { name: till.title })}</SectionLink>}
+      </Group>
+    </>
+  );
+}
+
+function Desk({ columns }: { readonly columns: number }) {
   const { say, money, moment } = useWords();
+  const { tills, till, error } = useTills();
+  if (!tills) return <LoadError error={error} />;
+  if (!till) return <EmptyState title={say("till.none")}>{say("till.none.hint")}</EmptyState>;
+  if (!till.open) return <OpeningForm key={till.name} till={till} />;
   return (
     <>
       {till.beyond > 0 && (
@@ -77,24 +85,28 @@ function OpenTill({ till }: { readonly till: TillView }) {
           {say("till.beyond", { amount: money(till.beyond), most: money(till.mostHeld) })}
         </Alert>
       )}
-      <SimpleGrid cols={{ base: 1, md: 2 }} spacing="md">
+      <SimpleGrid key={till.name} cols={{ base: 1, md: columns }} spacing="md">
         <TillPayment till={till} />
         <LastReceipts till={till} />
       </SimpleGrid>
-      <Hint>{say("till.opened.by", { name: till.open?.name ?? "", at: moment(till.open?.at ?? 0) })}</Hint>
+      <Hint>{say("till.opened.by", { name: till.open.name, at: moment(till.open.at) })}</Hint>
     </>
   );
 }
 
-function ClosingButtons({ till }: { readonly till: TillView }) {
+function TillControls() {
   const { say } = useWords();
+  const { localTills, till } = useTills();
+  const select = <TillSelect tills={localTills} value={till?.name} />;
+  if (!till?.open) return select;
   return (
     <>
+      {select}
       <AsideButton label={say("till.empty")}>
         {(close) => <DepositForm till={till} close={close} />}
       </AsideButton>
       <AsideButton label={say("till.count")} leftSection={<IconCashRegister size={18} aria-hidden />}>
-        <CountForm till={till} />
+        {(close) => <CountForm till={till} close={close} />}
       </AsideButton>
     </>
   );

@@ -10,9 +10,32 @@ import { useState } from "react";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
+import { useSearchParams } from "wouter";
+import { SelectField } from "../../shared/select-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
+
+/** Offers the tills if there are several, and keeps the choice in the URL. */
+export function TillSelect({
+  tills,
+  value,
+}: {
+  readonly tills: readonly TillView[];
+  readonly value: string | undefined;
+}) {
+  const { say } = useWords();
+  const [, setSearch] = useSearchParams();
+  if (tills.length < 2) return null;
+  return (
+    <SelectField
+      aria-label={say("till.choose")}
+      data={tills.map(({ name, title }) => ({ value: name, label: title }))}
+      value={value}
+      change={(till) => setSearch({ till })}
+    />
+  );
+}
 
 export function TillList({ tills }: { readonly tills: readonly TillView[] }) {
   const { say, money } = useWords();

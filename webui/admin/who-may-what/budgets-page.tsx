@@ -1,14 +1,16 @@
 // The console's list of budgets. It also offers to convert quotas of money into budgets.
-import { Button, Group, Select, Stack } from "@mantine/core";
+import { Button, Select, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link, Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
+import { formatShare } from "../../../daemon/words/costs.ts";
+import { formatMonth } from "../../../daemon/words/format.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
 import { AddButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
+import { Hint, LoadError } from "../../shared/states.tsx";
+import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -24,7 +26,7 @@ const maxOffers = 20;
 
 export function BudgetsPage() {
   const { say } = useWords();
-  const { data, error } = useApi("GET /api/v1/budgets");
+  const { data, error } = useBudgets();
   const { scope } = useSession();
   const aside = useAside();
   if (error && !data) return <LoadError error={error} />;
@@ -42,14 +44,7 @@ export function BudgetsPage() {
         </Allowed>
       </PageHead>
       <Stack>
-        <DataTable
-          name={say("admin.page.budgets")}
-          columns={buildColumns}
-          rows={data?.budgets}
-          keyOf={({ purse }) => purse}
-          isUrgent={isRunningOut}
-          empty={{ title: say("budget.none"), hint: say("budget.none.hint") }}
-        />
+        <BudgetTable budgets={data?.budgets} />
         {data && data.convertible.length > 0 && (
           <Allowed to="local.change">
             <Section title={say("budget.convert.title")}>
@@ -68,42 +63,95 @@ export function BudgetsPage() {
   );
 }
 
-const buildColumns = ({ say, money }: Words): Column<BudgetView>[] => [
-  {
-    key: "name",
-    head: say("budget.head.name"),
-    text: ({ title }) => title,
-    show: (budget) => (
-      <Group gap="xs">
-        <RowLink to={budgetUrl(budget.purse)}>{budget.title}</RowLink>
-        {isRunningOut(budget) && (
-          <StatusBadge tone="needs">{say(budget.balance > 0 ? "budget.low" : "budget.empty")}</StatusBadge>
-        )}
-      </Group>
-    ),
-  },
-  {
-    key: "balance",
-    head: say("budget.head.balance"),
-    text: ({ balance }) => money(balance),
-    sort: ({ balance }) => balance,
-    figures: true,
-    strong: true,
-  },
-  {
-    key: "pays",
-    head: say("budget.head.pays"),
-    text: ({ pays }) => say(pays ? "budget.pays.always" : "budget.pays.chosen"),
-  },
-  {
-    key: "refill",
-    head: say("budget.refill"),
-    text: ({ refill }) => (refill ? `${money(refill.amount)} ${say(`budget.each.${refill.span}`)}` : ""),
-    spare: true,
-  },
-  { key: "manager", head: say("budget.manager"), text: ({ managerName = "" }) => managerName },
-  { key: "code", head: say("budget.head.code"), spare: true },
-];
+export const useBudgets = () => useApi("GET /api/v1/budgets", { query: { outlook: true } });
+
+/** The part of this year's money that a budget has spent. */
+function shareSpent({ balance, outlook }: BudgetView): number {
+  const spent = outlook?.spent ?? 0;
+  return spent > 0 ? spent / (spent + Math.max(balance, 0)) : 0;
+}
+
+const isAtRisk = (budget: BudgetView): boolean =>
+  isRunningOut(budget) || budget.outlook?.prospect === "runs-out";
+
+interface TableProps {
+  readonly budgets: readonly BudgetView[] | undefined;
+  /** Leaves out the budgets' terms. */
+  readonly isBrief?: boolean;
+}
+
+export function BudgetTable({ budgets, isBrief }: TableProps) {
+  const { say } = useWords();
+  return (
+    <DataTable
+      name={say("admin.page.budgets")}
+      columns={isBrief ? buildFigureColumns : buildColumns}
+      rows={budgets?.toSorted(
+        (a, b) => Number(isAtRisk(b)) - Number(isAtRisk(a)) || shareSpent(b) - shareSpent(a),
+      )}
+      keyOf={({ purse }) => purse}
+      empty={{ title: say("budget.none"), hint: say("budget.none.hint") }}
+    />
+  );
+}
+
+function describeProspect({ say, language }: Words, budget: BudgetView): string {
+  const { prospect = "uncertain", runsOut = "" } = budget.outlook ?? {};
+  if (prospect === "empty") return say("budget.empty");
+  if (prospect === "runs-out")
+    return say("costs.runs-out", { month: formatMonth(language, runsOut.slice(0, 7)) });
+  return say(isRunningOut(budget) ? "budget.low" : `budget.prospect.${prospect}`);
+}
+
+function buildFigureColumns(words: Words): Column<BudgetView>[] {
+  const { say, language } = words;
+  return [
+    {
+      key: "name",
+      head: say("budget.head.name"),
+      text: ({ title }) => title,
+      link: ({ purse }) => budgetUrl(purse),
+    },
+    { key: "balance", head: say("budget.head.balance"), amount: ({ balance }) => balance, strong: true },
+    { key: "spent", head: say("budget.head.spent"), amount: ({ outlook }) => outlook?.spent, appended: true },
+    {
+      key: "share",
+      head: say("budget.head.share"),
+      text: (budget) => formatShare(language, shareSpent(budget)),
+      sort: shareSpent,
+      figures: true,
+      appended: true,
+    },
+    {
+      key: "prospect",
+      head: say("budget.head.prospect"),
+      text: (budget) => describeProspect(words, budget),
+      tone: (budget) =>
+        isAtRisk(budget) ? "waiting" : budget.outlook?.prospect === "uncertain" ? "unknown" : "ready",
+      appended: true,
+    },
+  ];
+}
+
+function buildColumns(words: Words): Column<BudgetView>[] {
+  const { say, money } = words;
+  return [
+    ...buildFigureColumns(words),
+    {
+      key: "pays",
+      head: say("budget.head.pays"),
+      text: ({ pays }) => say(pays ? "budget.pays.always" : "budget.pays.chosen"),
+    },
+    {
+      key: "refill",
+      head: say("budget.refill"),
+      text: ({ refill }) => (refill ? `${money(refill.amount)} ${say(`budget.each.${refill.span}`)}` : ""),
+      spare: true,
+    },
+    { key: "manager", head: say("budget.manager"), text: ({ managerName = "" }) => managerName },
+    { key: "code", head: say("budget.head.code"), spare: true },
+  ];
+}
 
 /** Offers the departments and activities that have no budget yet. */
 function OwnerChoice({ budgets }: { readonly budgets: readonly BudgetView[] }) {

@@ -63,6 +63,20 @@ export function* checkClaimedCards({ accounting, cardClaims }: DiagnosisContext)
   }
 }
 
+/** Reports people who are not asked which of their activities pays, whichever way they got the second one. */
+export function* checkUnaskedActivities({ accounting }: Core): Iterable<FindingFacts> {
+  const { total: n } = accounting.query({
+    name: "people",
+    activityUnasked: true,
+    words: [],
+    closed: false,
+    sort: "login",
+    down: false,
+    limit: 1,
+  });
+  if (n > 0) yield { level: "advice", code: "activity-unasked", facts: { n } };
+}
+
 export function* checkShortCodes(core: Core): Iterable<FindingFacts> {
   const people = core.accounting.query({ name: "short-codes" });
   if (people.length === 0) return;

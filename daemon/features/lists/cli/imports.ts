@@ -11,6 +11,7 @@ import {
 } from "../../../cli/declare.ts";
 import { formatSkippedInput, readFileArgument } from "../../../cli/list-files.ts";
 import { spans } from "../../../domain/calendar.ts";
+import { mentionUnaskedActivities } from "../../people/cli.ts";
 import { creditProducts } from "../import-fields.ts";
 import { accountUnits } from "../shared-accounts.ts";
 import { formatReading, readingOptions, sendList, writeModelList } from "./list-reading.ts";
@@ -67,6 +68,7 @@ async function importList(
     formatListedCredit(context, value, { dryRun }),
     "pins" in value && value.pins > 0 && say("import.pins", { n: value.pins }),
     formatSkippedInput(say, value),
+    !dryRun && (await mentionUnaskedActivities(context)),
   ];
   return { value, lines };
 }
@@ -87,6 +89,7 @@ async function importAccounts(
     unlimited > 0 && say("import.accounts.unlimited", { n: unlimited }),
     formatListedCredit(context, { credit }, { dryRun, texts: "import.accounts.credit" }),
     formatSkippedInput(say, value),
+    !dryRun && (await mentionUnaskedActivities(context)),
   ];
   return { value, lines };
 }

@@ -96,6 +96,7 @@ export const userCommands = noun({ name: "user", alias: "users" }, [
       guests: onlyIfSet("cli.option.guests"),
       "cannot-print": flag("cli.option.cannot-print"),
       "quota-used-up": flag("cli.option.quota-used-up"),
+      "activity-unasked": flag("cli.option.activity-unasked"),
       group: unitOption("group"),
       department: unitOption("department"),
       activity: unitOption("activity"),
@@ -140,10 +141,19 @@ export async function readUsers(
   return { ...pages.at(-1), users: pages.flatMap(({ users }) => users) };
 }
 
-/** Shows a sentence about the `{login}` of a user who was changed, and warns of untrusted credentials. */
+/** After an import or a synchronisation, says how many people are not asked which of their activities pays. */
+export async function mentionUnaskedActivities({ client, say }: Context): Promise<Lines> {
+  const { total: n = 0 } = await client.call("GET /api/v1/users", {
+    query: { activityUnasked: true, limit: 1 },
+  });
+  return n > 0 && [say("doctor.activity-unasked", { n }), say("doctor.activity-unasked.remedy")];
+}
+
+/** Shows a sentence about the `{login}` of a user who was changed, and warns of what will not work as expected. */
 export function reportChange(sentence: Key): (context: Context, user: UserView) => Lines {
-  return ({ say, language }, { login, untrusted }) => [
+  return ({ say, language }, { login, untrusted, activityUnasked }) => [
     fill(language, sentence, { login }),
+    activityUnasked && say("cli.activity-unasked", { login }),
     untrusted?.map((kind) => say(`roles.untrusted.${kind}`)),
   ];
 }
@@ -195,7 +205,10 @@ function formatUserDetails(context: Context, user: UserView): Lines {
     ["admin.account.endsAt", date(user.endsAt)],
     ...sources.map(({ title }): Pair => ["unit.source", title]),
     ["cli.head.limited", yesOrNo(user.limited)],
-    ["admin.account.asksActivity", user.asksActivity && say("cli.yes")],
+    [
+      "admin.account.asksActivity",
+      user.activityUnasked ? yesOrNo(false) : user.asksActivity && yesOrNo(true),
+    ],
     ["cli.head.administrator", user.roles.includes("administrator") && say("cli.yes")],
     ["roles.title", user.roles.length > 0 && user.roles.map((role) => say(`roles.${role}`))],
     ["", scope && [...(scope.sites ?? []), ...(scope.departments ?? [])]],

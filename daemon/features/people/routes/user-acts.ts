@@ -14,6 +14,8 @@ const userAct = z.discriminatedUnion("act", [
   /** Adds the user to a site, group, department or activity, or removes them from it. */
   z.strictObject({ act: z.enum(["join", "leave"]), kind: z.enum(unitKinds), unit: text }),
   z.strictObject({ act: z.literal("limit"), limited: z.boolean() }),
+  /** Sets whether people with several activities are asked which one pays. */
+  z.strictObject({ act: z.literal("ask-activity"), asks: z.boolean() }),
   z.strictObject({ act: z.literal("top-up"), amount, reason: text }),
   z.strictObject({ act: z.literal("adjust"), amount, reason: text }),
 ]);

@@ -57,6 +57,8 @@ export const userView = z
     scope: scope.exactOptional(),
     /** For a single user: they have rights that the caller lacks, who therefore cannot change their account. */
     hasMoreRights: z.literal(true).exactOptional(),
+    /** The user has several activities, but is not asked which one pays. `asksActivity` has them asked. */
+    activityUnasked: z.literal(true).exactOptional(),
     /** Alternative logins of this user. */
     logins: z.array(z.string()).exactOptional(),
     guest: z.literal(true).exactOptional(),
@@ -151,6 +153,8 @@ export const userRoutes = defineRoutes("people", {
       quotaUsedUp: queryBoolean.default(false),
       /** Only people who hold a role. */
       withRole: queryBoolean.exactOptional(),
+      /** Only people with several activities who are not asked which one pays. */
+      activityUnasked: queryBoolean.exactOptional(),
       /** Adds each person's `standing`. */
       standing: queryBoolean.exactOptional(),
       /** Only the members of one site, group, department or activity. At most one of these may be given. */

@@ -41,7 +41,7 @@ export const personFieldWords: Translation<typeof english> = {
   "import.field.activities": "Activités",
   "source.field.activities": "Activités",
 
-  "admin.account.asksActivity": "Avec gestion d'activités",
+  "admin.account.asksActivity": "Demander l'activité",
   "cli.option.asks-activity": "Demander l'activité de chaque impression",
   "import.field.asksActivity": "Demande l'activité",
 

@@ -43,6 +43,8 @@ export const roles = {
   "roles.technician.hint": "Looks after printers, terminals and the box.",
   "roles.auditor": "Auditor",
   "roles.auditor.hint": "Sees people, documents and accounts, and changes nothing.",
+  "roles.director": "Director",
+  "roles.director.hint": "Reads all reports and budgets, and changes nothing.",
   "roles.sites": "Only at these sites",
   "roles.departments": "Only in these departments",
   "roles.everywhere": "Leave both empty for everywhere.",

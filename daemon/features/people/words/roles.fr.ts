@@ -50,6 +50,8 @@ export const roles: Translation<typeof english> = {
   "roles.technician.hint": "S'occupe des imprimantes, des terminaux et du boîtier.",
   "roles.auditor": "Auditeur",
   "roles.auditor.hint": "Voit les personnes, les documents et les comptes, sans rien modifier.",
+  "roles.director": "Direction",
+  "roles.director.hint": "Lit tous les rapports et les budgets, sans rien modifier.",
   "roles.sites": "Seulement sur ces sites",
   "roles.departments": "Seulement dans ces départements",
   "roles.everywhere": "Laissez les deux champs vides pour partout.",

@@ -44,6 +44,26 @@ export const userActs = {
   "acts.preview.joins": "Joins {units}.",
   "acts.preview.stays": "Is in {units} anyway, through a department or another group.",
   "acts.preview.closed": "The account is closed.",
+  "acts.preview.asked": "Will be asked which activity pays.",
+  "acts.preview.unasked": "Will not be asked which activity pays.",
+  "activity.unasked": {
+    one: "{name} has several activities, but is not asked which one pays.",
+    other: "{n} people have several activities, but are not asked which one pays.",
+  },
+  "activity.ask": "Ask which one pays",
+  "activity.asked": {
+    one: "{n} person will be asked which activity pays.",
+    other: "{n} people will be asked which activity pays.",
+  },
+  "admin.fix.activities": "See the activities",
+  "doctor.activity-unasked": {
+    one: "{n} person is not asked which of their activities pays.",
+    other: "{n} people are not asked which of their activities pays.",
+  },
+  "doctor.activity-unasked.remedy": "Have them asked, from the console's list of activities.",
+  "cli.activity-unasked":
+    "{login} is not asked which activity pays. To ask: quoin user change {login} --asks-activity",
+  "cli.option.activity-unasked": "Only people who are not asked which of their activities pays",
   "acts.preview.limited": "Prints within their credit.",
   "acts.preview.unlimited": "Prints without limit.",
   "acts.preview.credit": "Credit: {before} → {after}.",

@@ -54,6 +54,26 @@ export const userActs: Translation<typeof english> = {
   "acts.preview.joins": "Entre dans {units}.",
   "acts.preview.stays": "Est de toute façon dans {units}, par son département ou un autre groupe.",
   "acts.preview.closed": "Le compte est fermé.",
+  "acts.preview.asked": "On lui demandera quelle activité paie.",
+  "acts.preview.unasked": "On ne lui demandera pas quelle activité paie.",
+  "activity.unasked": {
+    one: "{name} a plusieurs activités, mais on ne lui demande pas laquelle paie.",
+    other: "{n} personnes ont plusieurs activités, mais on ne leur demande pas laquelle paie.",
+  },
+  "activity.ask": "Demander laquelle paie",
+  "activity.asked": {
+    one: "{n} personne choisira l'activité qui paie.",
+    other: "{n} personnes choisiront l'activité qui paie.",
+  },
+  "admin.fix.activities": "Voir les activités",
+  "doctor.activity-unasked": {
+    one: "On ne demande pas à {n} personne laquelle de ses activités paie.",
+    other: "On ne demande pas à {n} personnes laquelle de leurs activités paie.",
+  },
+  "doctor.activity-unasked.remedy": "Activez la question dans la liste des activités de la console.",
+  "cli.activity-unasked":
+    "On ne demande pas à {login} quelle activité paie. Pour le faire : quoin user change {login} --asks-activity",
+  "cli.option.activity-unasked": "Seulement ceux à qui l'on ne demande pas quelle activité paie",
   "acts.preview.limited": "Imprime dans la limite de son crédit.",
   "acts.preview.unlimited": "Imprime sans limite.",
   "acts.preview.credit": "Crédit : {before} → {after}.",

@@ -1,10 +1,11 @@
 // API routes for the budgets of departments and activities.
 import { z } from "zod";
 import { refillWays } from "../../../domain/limits/budget.ts";
+import { budgetProspects } from "../../../domain/limits/budget-outlook.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { budgetKinds } from "../../../domain/limits/purse.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
-import { amount, done, moneyOut, purse, text, version } from "../../../http/schemas/shapes.ts";
+import { amount, done, moneyOut, purse, queryBoolean, text, version } from "../../../http/schemas/shapes.ts";
 import { quotaLine } from "./quotas.ts";
 import { optionalPageView, pageQuery } from "../../../http/schemas/lists.ts";
 
@@ -48,6 +49,10 @@ export const budgetView = z
     /** The login of its head. */
     manager: z.string().exactOptional(),
     managerName: z.string().exactOptional(),
+    /** In a list that was asked for it: what the budget has spent in the place's year, and whether it will last. */
+    outlook: z
+      .object({ spent: moneyOut, prospect: z.enum(budgetProspects), runsOut: z.iso.date().exactOptional() })
+      .exactOptional(),
     version,
   })
   .meta({ id: "Budget" });
@@ -71,11 +76,13 @@ export const budgetRoutes = defineRoutes("books", {
     },
     who: "operator",
     permission: "reports.see",
-    query: z.object(pageQuery),
+    query: z.object({ ...pageQuery, outlook: queryBoolean.exactOptional() }),
     answer: z.object({
       ...optionalPageView,
       lines: z.array(quotaLine.extend({ title: z.string() })),
       budgets: z.array(budgetView),
+      /** The titles of the sites and departments to which the caller is limited, if they are. */
+      within: z.array(z.string()).exactOptional(),
       /** The quotas of money that can become budgets. */
       convertible: z.array(convertibleQuota),
     }),

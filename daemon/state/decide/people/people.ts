@@ -16,7 +16,7 @@ import {
 import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { checkFieldsNotSynced } from "../../../domain/people/synced-fields.ts";
 import type { RoleScope, User } from "../../../domain/people/user.ts";
-import { featureLevelOf, listKeysFrom, userProfilesFrom } from "../../feature-levels.ts";
+import { directorsFrom, featureLevelOf, listKeysFrom, userProfilesFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
@@ -188,6 +188,7 @@ export function needsUpgrade(view: View, fields: Partial<User>): boolean {
   const level = featureLevelOf(view.get(keys.meta));
   if (level < userProfilesFrom && profileFields.some((field) => fields[field] !== undefined)) return true;
   if (level < listKeysFrom && fields.listKeys !== undefined) return true;
+  if (level < directorsFrom && fields.roles?.includes("director")) return true;
   return level < requiredLevel(fields);
 }
 

@@ -6,7 +6,13 @@ import {
   isReportMailDue,
   type ReportMail,
 } from "../../../domain/reports/report-mail.ts";
-import { costMailsFrom, hasLevel, localRecordsFrom, meterMailsFrom } from "../../feature-levels.ts";
+import {
+  costMailsFrom,
+  directorsFrom,
+  hasLevel,
+  localRecordsFrom,
+  meterMailsFrom,
+} from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "./audit.ts";
@@ -47,6 +53,8 @@ function setReportMail(command: Command<"set-report-mail">, view: View): ReportM
     return refuse("bad-input", { field: "printer" });
   if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });
   if (command.mail.within && !hasLevel(view, localRecordsFrom)) return refuse("upgrade-under-way");
+  if (command.mail.roles?.includes("director") && !hasLevel(view, directorsFrom))
+    return refuse("upgrade-under-way");
   const mails = listReportMails(view);
   const before = entryOf(mails, command.mail.id);
   if (!before && Object.keys(mails).length >= maxReportMails)

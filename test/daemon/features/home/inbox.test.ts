@@ -81,7 +81,8 @@ test("each role sees the home page tasks that it may act on, most severe first",
     "pile",
   ]);
   assert.deepEqual(await listKinds(await signInBrowser(it, "nina", ["technician"])), ["printer"]);
-  assert.deepEqual((await readInbox(await signInBrowser(it, "uma", ["auditor"]))).tasks, []);
+  assert.deepEqual(await listKinds(await signInBrowser(it, "uma", ["auditor"])), ["shortage"]);
+  assert.deepEqual((await readInbox(await signInBrowser(it, "dora", ["director"]))).tasks, []);
   const codes = (await listTasks(administrator, "finding")).map(({ finding }) => finding.code);
   assert.ok(!codes.includes("printer-stopped"), "the jam has one line only");
 });

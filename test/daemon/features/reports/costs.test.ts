@@ -12,7 +12,7 @@ import {
 } from "../../../../daemon/domain/reports/report.ts";
 import type { ReportView } from "../../../../daemon/features/reports/routes/reports.ts";
 import { computeCostTrend } from "../../../../daemon/features/reports/cost-trend.ts";
-import { forecastRunningOut } from "../../../../daemon/features/reports/cost-report.ts";
+import { describeBudgetYear, forecastRunningOut } from "../../../../daemon/domain/limits/budget-outlook.ts";
 import { fakeBox } from "../../../fakes/api-box.ts";
 import { ManualClock } from "../../../fakes/clock.ts";
 import { mailSettings } from "../../../fakes/mail-settings.ts";
@@ -75,8 +75,14 @@ test("the cost report makes no comparison with days before the first job", async
 test("the cost report warns that a budget will run out only if that happens before the summer", () => {
   const year = { from: "2026-09-01", to: "2026-12-09" };
   const standing = (balance: number) => ({ budget: {}, balance }) as Parameters<typeof forecastRunningOut>[0];
-  assert.equal(forecastRunningOut(standing(30 * euro), 100 * euro, year, schoolCalendar), "2027-01-08");
-  assert.equal(forecastRunningOut(standing(300 * euro), 100 * euro, year, schoolCalendar), undefined);
+  assert.equal(
+    forecastRunningOut(standing(30 * euro), 100 * euro, describeBudgetYear(year.to, schoolCalendar)),
+    "2027-01-08",
+  );
+  assert.equal(
+    forecastRunningOut(standing(300 * euro), 100 * euro, describeBudgetYear(year.to, schoolCalendar)),
+    undefined,
+  );
 });
 
 test("the CSV reports of pages per department and of savings have fixed column headers in a fixed order", async () => {

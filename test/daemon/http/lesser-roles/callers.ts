@@ -53,7 +53,7 @@ export const lesserCallers: readonly LesserCaller[] = [
       scope,
     }),
   ),
-  ...Object.entries(powersByRole).flatMap(([role, powers]): LesserCaller[] => [
+  ...Object.entries({ ...powersByRole, director: [] }).flatMap(([role, powers]): LesserCaller[] => [
     { name: `the ${role}`, powers, isLimited: false, roles: [role as Role] },
     { name: `the ${role} of north`, powers, isLimited: true, roles: [role as Role], scope: north },
   ]),

@@ -87,6 +87,7 @@ test("each staff role is refused commands outside its job: a cashier may top up 
     "department-head": [],
     technician: ["printer"],
     auditor: [],
+    director: [],
   };
   for (const role of roles) {
     const world = acceptTestJob(createSchool());

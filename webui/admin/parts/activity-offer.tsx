@@ -1,0 +1,61 @@
+// Says that people with several activities are not asked which one pays, and offers to have them asked.
+import { Alert, Group } from "@mantine/core";
+import type { UserView } from "../../../daemon/features/people/routes/users.ts";
+import type { BulkResultView } from "../../../daemon/http/schemas/bulk-actions.ts";
+import { useAction } from "../../shared/actions.ts";
+import { callApi, newIdempotencyKey } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
+import { maxItemsOf } from "../../shared/limits.ts";
+import { useApi } from "../../shared/queries.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { describeOutcome } from "./bulk-result.ts";
+import { fetchAllPages } from "./paging.ts";
+import { Allowed } from "./permissions.tsx";
+
+const maxPerAct = maxItemsOf("POST /api/v1/users/acts", "users");
+
+interface Props {
+  /** Without `user` or `activity`, the offer is for everybody. */
+  readonly user?: UserView;
+  readonly activity?: string;
+}
+
+export function ActivityOffer({ user, ...unit }: Props) {
+  const words = useWords();
+  const { say } = words;
+  const query = { ...unit, activityUnasked: true };
+  const { data } = useApi("GET /api/v1/users", { query: { ...query, limit: 1 }, enabled: !user });
+  const fetchPage = (after?: string) =>
+    callApi("GET /api/v1/users", { query: { ...query, limit: maxPerAct, ...(after && { after }) } });
+  const ask = useAction(
+    async () => {
+      const result: BulkResultView = { done: [], failed: [] };
+      for (const { users } of user ? [{ users: [user] }] : await fetchAllPages(fetchPage)) {
+        const { done, failed } = await callApi("POST /api/v1/users/acts", {
+          body: { users: users.map(({ id }) => id), what: { act: "ask-activity", asks: true } },
+          key: newIdempotencyKey(),
+        });
+        result.done.push(...done);
+        result.failed.push(...failed);
+      }
+      return result;
+    },
+    { toast: (result) => describeOutcome(words, result, (n) => say("activity.asked", { n })) },
+  );
+  const first = user ?? data?.users[0];
+  if (!first?.activityUnasked) return null;
+  return (
+    <Alert color="gray" role="note" mb="sm" py="xs">
+      <Group justify="space-between" gap="xs">
+        {say("activity.unasked", { name: first.name, n: user ? 1 : (data?.total ?? 1) })}
+        <Allowed to="people.change">
+          <ActionButton action={ask} size="xs">
+            {say("activity.ask")}
+          </ActionButton>
+        </Allowed>
+      </Group>
+      <ProblemNotice error={ask.error} />
+    </Alert>
+  );
+}
