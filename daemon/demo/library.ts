@@ -74,6 +74,7 @@ export async function runLibraryDemo(parts: LibraryParts, printLine: PrintLine):
   portal   ${new URL("/", http)}  (${regular.barcode}, ${pin})
   console  ${new URL("/admin", http)}  (${librarian.login}, ${password})
 
+To photocopy, insert a coin in the kiosk's simulation, press the copier's key there, and leave to get your change.
 A visitor has sent a train ticket from home: type the code ${code} at the kiosk, or at the console's till.
 A simulated library system knows three patrons, each with the PIN ${pin}:
   ${regular.barcode}  ${regular.name} has credit, and a document that waits
@@ -103,6 +104,7 @@ async function installEquipment({ box, paper, password }: LibraryParts): Promise
     name: "default" as PriceName,
     mono: money(1_000),
     color: money(5_000),
+    copier: { mono: money(1_500), color: money(5_000) },
     sizes: { a3: 2000 },
   };
   past.must(at, { name: "set-price", by, profile });
@@ -115,7 +117,8 @@ async function installEquipment({ box, paper, password }: LibraryParts): Promise
     by,
     terminal: { name: schoolCopier.terminal, printers: printerNames },
   });
-  const trial = { at, made: 3, counted: 3, locked: true, runsOn: 1 } as const;
+  const a3 = { at, made: 1, counted: 0, total: 2 };
+  const trial = { at, made: 3, counted: 3, locked: true, runsOn: 1, a3 } as const;
   past.must(at, { name: "set-copier", by, copier: { ...schoolCopier, box: past.box, trial } });
   past.must(at, { name: "set-till", by, till: { ...till, box: past.box } });
   await past.save();

@@ -278,5 +278,8 @@ export const localRecordsFrom = 4;
 /** A printer's address can state `color=yes`, and a USB printer's `color=no`. An older box would not open it. */
 export const statedColorFrom = 4;
 
+/** An observer's payment devices give change. An older voter would refuse it. */
+export const observerChangeFrom = 4;
+
 /** Visits can last longer than an hour, and be more. An older box could not show their longer codes. */
 export const longVisitsFrom = 4;

@@ -2,7 +2,7 @@
 // this terminal and did not spend is returned in coins. What cannot be paid in coins becomes a voucher code,
 // for use at the cash desk or for a later print. Pure.
 import { money, zero } from "../domain/money/money.ts";
-import { spendableCreditOf, type UserSession } from "./job-selection.ts";
+import type { UserSession } from "./job-selection.ts";
 import type { SignedInState, State } from "./states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
@@ -11,8 +11,9 @@ export function signOutWithChange(turn: Transition, state: SignedInState): State
   const { coins, ...visit } = state.visit;
   // Beside a copier, the change is known only once the last page is counted.
   if (visit.person.guest && visit.copied && coins) return toReceiptState(turn, state.visit);
-  const amount = money(Math.min(coins?.amount ?? 0, spendableCreditOf(visit) ?? 0));
-  if (!visit.person.guest || amount <= 0) return turn.leave(state);
+  if (!visit.person.guest || !coins) return turn.leave(state);
+  // The box knows how much of it is left. The screen's credit may lack the last coin.
+  const { amount } = coins;
   return { name: "change", visit, waiting: turn.request({ name: "give-back", amount }), since: turn.now };
 }
 
@@ -41,6 +42,13 @@ export const withPayment = (visit: UserSession, amount: number): UserSession =>
         },
       }
     : visit;
+
+/** Undoes {@link withPayment}. */
+export function withoutPayment(session: UserSession, amount: number): UserSession {
+  const { coins, ...visit } = session;
+  if (!visit.person.guest || !coins) return session;
+  return coins.amount > amount ? withPayment(session, -amount) : visit;
+}
 
 export const changeMoves: TransitionTable<"change"> = {
   change: {

@@ -2,6 +2,7 @@
 // beside the terminal. All of these count as user activity, like a key press. Pure.
 import { defined } from "../domain/defined.ts";
 import { money } from "../domain/money/money.ts";
+import { toReceiptState, withoutPayment } from "./coin-change-transitions.ts";
 import type { UserSession } from "./job-selection.ts";
 import { toReviewState } from "./list-keys.ts";
 import {
@@ -14,13 +15,14 @@ import {
 import type { Transition } from "./transition.ts";
 import { stopCopying } from "./walk-up-transitions.ts";
 
-type CoinInput = InputNamed<"coin" | "give-back" | "given-back" | "copied">;
+type CoinInput = InputNamed<"coin" | "give-back" | "given-back" | "card-reverted" | "copied">;
 
 /** Says whether an input is one for {@link applyCoinInput}: a coin, change, or copied pages. */
 export const isCoinInput = (input: { readonly name: string }): input is CoinInput =>
   input.name === "coin" ||
   input.name === "give-back" ||
   input.name === "given-back" ||
+  input.name === "card-reverted" ||
   input.name === "copied";
 
 /** States in which credit is being spent or added. Coins cannot be returned during them. */
@@ -45,6 +47,10 @@ export function applyCoinInput(turn: Transition, state: State, input: CoinInput)
     const { name: _name, ...copied } = input;
     return { ...current, visit: { ...touched, copied } };
   }
+  if (input.name === "card-reverted")
+    return input.user === touched.person.id
+      ? { ...current, visit: withoutPayment(touched, input.amount) }
+      : state;
   if (input.name === "given-back") return handleChangeGiven(turn, state, touched, input);
   if (input.name === "coin") {
     const amount = money((touched.coins?.amount ?? 0) + input.amount);
@@ -58,6 +64,8 @@ export function applyCoinInput(turn: Transition, state: State, input: CoinInput)
   const isDispensingCard = current.name === "card-sale" && current.waiting !== undefined;
   if (!coins?.returnable || isDispensingCard || busyStates.has(current.name))
     return { ...current, visit: touched };
+  // A visitor's change is known only once their last copy is charged.
+  if (visit.person.guest && visit.copied?.pages) return toReceiptState(turn, touched);
   turn.request({ name: "give-back", amount: coins.amount });
   return { ...current, visit };
 }

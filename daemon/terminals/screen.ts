@@ -168,6 +168,7 @@ export type Screen =
       readonly state: "idle";
       readonly terminal: TerminalName;
       readonly cutOff?: true;
+      readonly photocopySuspended?: true;
       readonly sellsCards?: Money;
       /** Set where people photocopy without an account. */
       readonly photocopy?: CopyOffer;

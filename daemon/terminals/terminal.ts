@@ -125,9 +125,9 @@ class TerminalShell implements TerminalHandle {
   #unfollow: () => void = () => undefined;
   #slot: CoinSlot | undefined;
   #copier: OpenCopier | undefined;
-  #payment: { done(): Promise<void> } | undefined;
-  /** What goes back to bank cards, of the payments that the session counts towards its change. */
-  #reverted: Money = zero;
+  /** The open bank card payment. `done` resolves to the amount that goes back to the card. */
+  #payment: { done(): Promise<Money> } | undefined;
+  #paymentEnded: Promise<unknown> = Promise.resolve();
   readonly #walkUp: WalkUpService | undefined;
   readonly #unfollowOffers: () => void;
 
@@ -164,6 +164,7 @@ class TerminalShell implements TerminalHandle {
   }
 
   async card(number: string): Promise<void> {
+    if (this.#walkUp?.yieldToSignIn() === false) return;
     this.#dispatch({ name: "card", number });
     await this.#effects.settled();
   }
@@ -189,6 +190,7 @@ class TerminalShell implements TerminalHandle {
   }
 
   async login(login: string, secret: string): Promise<void> {
+    if (this.#walkUp?.yieldToSignIn() === false) return;
     this.#dispatch({ name: "login", login, secret });
     await this.#effects.settled();
   }
@@ -234,11 +236,11 @@ class TerminalShell implements TerminalHandle {
   }
 
   /** A box that is cut off sells no cards, because the other boxes would not know the new cards' accounts. */
-  #offers(): Pick<ScreenOf<"idle">, "cutOff" | "sellsCards"> {
+  #offers(): Pick<ScreenOf<"idle">, "cutOff" | "sellsCards" | "photocopySuspended"> {
     const { cutOff, service, terminal } = this.#parts;
     return cutOff.since() === undefined
       ? defined({ sellsCards: service.cardPrice?.(terminal.name) })
-      : { cutOff: true };
+      : { cutOff: true, ...(this.#walkUp?.isSuspended ? { photocopySuspended: true } : {}) };
   }
 
   signedIn(): UserId | undefined {
@@ -320,7 +322,6 @@ class TerminalShell implements TerminalHandle {
     switch (effect.name) {
       case "signed-in": {
         this.#effects.noteSignIn();
-        this.#reverted = zero;
         this.#slot = this.#parts.service.takeCoins?.(effect.user, this.#parts.terminal.name, {
           coin: (amount) =>
             this.#dispatch({ name: "coin", amount, returnable: this.#slot?.givesBack === true }),
@@ -353,14 +354,7 @@ class TerminalShell implements TerminalHandle {
       case "cancel-card":
         return this.#parts.service.cancelCard?.(this.#parts.terminal.name);
       case "give-back":
-        this.#reverted = zero;
-        return void this.#slot?.giveBack(effect.amount).then(
-          (rest) => this.#dispatch({ name: "given-back", id: effect.id, ...rest }),
-          (error: unknown) => {
-            this.#parts.log.warn("coins were not given back", { error, terminal: this.#parts.terminal.name });
-            this.#dispatch({ name: "given-back", id: effect.id });
-          },
-        );
+        return void this.#giveChange(effect);
       case "wake": {
         this.#cancelWake();
         if (effect.at !== undefined) {
@@ -384,10 +378,20 @@ class TerminalShell implements TerminalHandle {
       void this.#walkUp?.bookCopies().then(() => this.#endPayment());
   }
 
+  async #giveChange({ id, amount }: Extract<Effect, { name: "give-back" }>): Promise<void> {
+    const slot = this.#slot;
+    try {
+      const paid = money(Math.max(0, amount - (await this.#endPayment())));
+      this.#dispatch({ name: "given-back", id, ...(await slot?.giveBack(paid)) });
+    } catch (error) {
+      this.#parts.log.warn("coins were not given back", { error, terminal: this.#parts.terminal.name });
+      this.#dispatch({ name: "given-back", id });
+    }
+  }
+
   async #settleVisit({ id, user, paid }: Extract<Effect, { name: "settle-visit" }>): Promise<void> {
     this.#closeDevices();
-    const endCardPayment = (): Promise<Money> => this.#endPayment().then(() => this.#reverted);
-    const ending = await this.#walkUp?.settle({ user, paid, endCardPayment });
+    const ending = await this.#walkUp?.settle({ user, paid, endCardPayment: () => this.#endPayment() });
     this.#dispatch({ name: "settled", id, ending: ending ?? {} });
   }
 
@@ -398,9 +402,12 @@ class TerminalShell implements TerminalHandle {
       const paid = (await service.payByCard?.(user, amount, terminal.name)) ?? refuse("card-not-paid");
       if (isRefusal(paid)) return this.#dispatch({ name: "failed", id, problem: paid });
       this.#payment = {
-        done: () => {
-          if (paid.isUnspent?.()) this.#reverted = money(this.#reverted + amount);
-          return paid.done();
+        done: async () => {
+          const isReverted = paid.isUnspent?.() === true;
+          const ended = paid.done();
+          if (isReverted) this.#dispatch({ name: "card-reverted", user, amount });
+          await ended.catch((error: unknown) => log.warn("a card payment did not end", { error }));
+          return isReverted ? amount : zero;
         },
       };
       this.#dispatch({ name: "paid", id });
@@ -413,12 +420,14 @@ class TerminalShell implements TerminalHandle {
   /**
    * Tells the bank card reader the outcome of a payment, once nothing more can be printed with that payment.
    */
-  async #endPayment(): Promise<void> {
+  async #endPayment(): Promise<Money> {
     const payment = this.#payment;
     this.#payment = undefined;
-    await payment
-      ?.done()
-      .catch((error: unknown) => this.#parts.log.warn("a card payment did not end", { error }));
+    const reverted = payment?.done();
+    if (reverted) this.#paymentEnded = reverted;
+    // Change is computed from the balance, so it also waits for a payment that is already ending.
+    await this.#paymentEnded;
+    return reverted ?? zero;
   }
 
   #endSignIn(): void {

@@ -227,13 +227,20 @@ function numberText(screen: ScreenOf<"copies" | "pages">, viewer: Viewer): strin
 }
 
 function idleLines(
-  { printers, behind, cutOff }: Pick<ScreenOf<"idle">, "printers" | "behind" | "cutOff">,
+  {
+    printers,
+    behind,
+    cutOff,
+    photocopySuspended,
+  }: Pick<ScreenOf<"idle">, "printers" | "behind" | "cutOff" | "photocopySuspended">,
   viewer: Viewer,
 ): string[] {
   const names = printers.map((printer) => printerText(viewer, printer)).join(", ");
   const beside =
     names === "" ? [] : [say(viewer.language, "screen.idle.printers", { n: printers.length, names })];
-  const alone = cutOff ? [say(viewer.language, "screen.idle.cut-off")] : [];
+  const alone = cutOff
+    ? [say(viewer.language, photocopySuspended ? "photocopy.suspended" : "screen.idle.cut-off")]
+    : [];
   return [
     say(viewer.language, "screen.idle"),
     ...alone,

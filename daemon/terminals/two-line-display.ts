@@ -49,7 +49,11 @@ const fitLine = (line: string): string => toPlainSpaces(truncateToCells(line, pa
 const idlePages = (screen: ScreenOf<"idle">, viewer: Viewer): TwoLines[] => [
   [say(viewer.language, "pad.idle.1"), say(viewer.language, "pad.idle.2")],
   ...walkUpPages(screen, viewer),
-  ...(screen.cutOff ? sentencePages(say(viewer.language, "pad.idle.cut-off")) : []),
+  ...(screen.cutOff
+    ? sentencePages(
+        say(viewer.language, screen.photocopySuspended ? "photocopy.suspended" : "pad.idle.cut-off"),
+      )
+    : []),
   ...(screen.sellsCards === undefined
     ? []
     : [[say(viewer.language, "pad.buy-card.1"), say(viewer.language, "pad.buy-card.2")] as const]),

@@ -11,7 +11,7 @@ export interface LeavingVisitor {
   readonly paid: Money;
   /**
    * Takes or reverts their open bank card payment. It is called once their copies are charged, and resolves to
-   * the part of `paid` that goes back to bank cards.
+   * the part of `paid` that goes back to the card.
    */
   readonly endCardPayment: () => Promise<Money>;
 }
@@ -19,10 +19,14 @@ export interface LeavingVisitor {
 export interface WalkUpService {
   /** Undefined where nobody can photocopy without an account now. */
   readonly offer: CopyOffer | undefined;
+  /** Whether there would be an offer if the box were not cut off. */
+  readonly isSuspended: boolean;
   /** Undefined unless a coin slot works. */
   readonly coins: CoinValues | undefined;
   /** Begins the terminal's visit, or finds it again. `isEnding` says that its change was interrupted. */
   begin(): Promise<{ readonly user: User; readonly paid: Money; readonly isEnding: boolean } | Refusal>;
+  /** Closes the idle slot for somebody who signs in. Returns false if a visitor's coin came first. */
+  yieldToSignIn(): boolean;
   /** Charges the pages that are counted. Never rejects. */
   bookCopies(): Promise<void>;
   /** Gives change to a visitor whose slot and copier were just closed. Never rejects. */

@@ -32,6 +32,8 @@ export type WalkUpInput =
       readonly isEnding: boolean;
     }
   | { readonly name: "card-amount"; readonly amount: Money }
+  /** An unspent payment goes back to its bank card, so it no longer counts towards the change. */
+  | { readonly name: "card-reverted"; readonly user: UserId; readonly amount: Money }
   | { readonly name: "settled"; readonly id: number; readonly ending: VisitEnding };
 
 export type WalkUpEffect =

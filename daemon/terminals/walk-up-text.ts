@@ -1,9 +1,10 @@
 // Draws photocopies without an account for text screens and two-line displays. Pure.
 import type { Money } from "../domain/money/money.ts";
-import type { VisitEnding } from "../domain/printers/copy-offer.ts";
+import type { CopyOffer, VisitEnding } from "../domain/printers/copy-offer.ts";
 import {
   changeSentence,
   type CopyWording,
+  depositSentence,
   listTariff,
   missingSentence,
   nextStepSentence,
@@ -46,20 +47,23 @@ function listItems(screen: DrawnScreen, viewer: Viewer): Item[] {
   return screen.ending ? endingItems(screen.ending, words) : [say(viewer.language, "screen.change")];
 }
 
+const listTerms = (words: CopyWording, offer: CopyOffer): string[] =>
+  [changeSentence(words, offer), depositSentence(words, offer)].filter((each) => each !== undefined);
+
 /** A keypad shows no QR code, so it does not offer what only a phone can pay. */
 function idleItems({ photocopy: offer, sellsCards }: ScreenOf<"idle">, words: CopyWording): Item[] {
   if (!offer?.coins && !offer?.cards) return [];
   const keys = sellsCards === undefined ? "#" : "0#";
   return [
     [`${keys} ${words.say("photocopy.title")}`, words.money(offer.mono)],
-    ...(offer.coins ? [changeSentence(words, offer)] : []),
+    ...(offer.coins ? listTerms(words, offer) : []),
   ];
 }
 
 function copyingItems(screen: ScreenOf<"copying">, words: CopyWording): Item[] {
   const { say, money } = words;
   const { offer, left, copied, cardAmounts, declined } = screen;
-  const tariff = offer ? [...listTariff(words, offer), changeSentence(words, offer)] : [];
+  const tariff = offer ? [...listTariff(words, offer), ...listTerms(words, offer)] : [];
   const steps = [
     nextStepSentence(words, screen),
     ...cardAmounts.map((amount, i): Item => [`${i + 1} ${say("photocopy.card")}`, money(amount)]),

@@ -33,6 +33,7 @@ export function describeTrial(
     return { isRight: false, text: `${say("copier.trial.also", { prices })} ${say(remedy)}` };
   }
   if (part === "a3") {
+    if (counted === 0 && total === 2 * made) return { isRight: true, text: say("copier.trial.double.a3") };
     const isRight = [counted, total].every((moved) => moved === made || moved === 2 * made);
     return { isRight, text: say(isRight ? "copier.trial.right.a3" : "copier.trial.wrong.a3") };
   }

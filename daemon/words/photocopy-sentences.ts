@@ -26,16 +26,34 @@ export const changeSentence = ({ say, money }: CopyWording, offer: Omit<CopyOffe
   say(`photocopy.change.${judgeChange(offer)}`, { coin: money(offer.coins?.given[0] ?? 0) });
 
 /** Lists each kind of page with its price. */
-export const listTariff = (
+export function listTariff(
   { say, money }: CopyWording,
-  { mono, color }: { readonly mono: number; readonly color?: number },
-): (readonly [string, string])[] =>
-  color === undefined
-    ? [[say("photocopy.page"), money(mono)]]
-    : [
-        [say("photocopy.mono"), money(mono)],
-        [say("photocopy.color"), money(color)],
-      ];
+  {
+    mono,
+    color,
+    pagesPerA3,
+  }: { readonly mono: number; readonly color?: number; readonly pagesPerA3?: number },
+): (readonly [string, string])[] {
+  const listPrices = (pages: number, any: string, black: string, colored: string): [string, string][] =>
+    color === undefined
+      ? [[any, money(pages * mono)]]
+      : [
+          [black, money(pages * mono)],
+          [colored, money(pages * color)],
+        ];
+  if (pagesPerA3 === undefined)
+    return listPrices(1, say("photocopy.page"), say("photocopy.mono"), say("photocopy.color"));
+  return Object.entries({ A4: 1, A3: pagesPerA3 }).flatMap(([size, pages]) =>
+    listPrices(pages, size, say("photocopy.size.mono", { size }), say("photocopy.size.color", { size })),
+  );
+}
+
+/** Says why a copier that stops late asks for more than a page's price. */
+export const depositSentence = (
+  { say, money }: CopyWording,
+  { mono, runsOn }: CopyOffer,
+): string | undefined =>
+  runsOn * mono > 0 ? say("photocopy.deposit", { amount: money(runsOn * mono) }) : undefined;
 
 /** Says what the visitor has to do next. */
 export function nextStepSentence(

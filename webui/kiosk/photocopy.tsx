@@ -3,6 +3,8 @@ import { Fragment } from "react";
 import {
   changeSentence,
   coinLabel,
+  depositSentence,
+  judgeChange,
   listTariff,
   nextStepSentence,
 } from "../../daemon/words/photocopy-sentences.ts";
@@ -17,6 +19,8 @@ import type { ScreenOf } from "./screens.ts";
 import look from "./walk-up.module.css";
 import { useWording } from "./wording.ts";
 
+type Offer = NonNullable<ScreenOf<"copying">["offer"]>;
+
 interface CopyingProps {
   readonly screen: ScreenOf<"copying">;
 }
@@ -30,22 +34,40 @@ export function CopyingScreen({ screen }: CopyingProps) {
   const isUnpaid = left === 0 && !coins && !copied?.pages && (!copied || copied.obstacle === "credit");
   return (
     <>
-      <div className={look.columns}>
-        {offer && isUnpaid ? <WaysToPay screen={screen} offer={offer} /> : <Credit screen={screen} />}
+      <div className={look.welcome}>
+        <div className={look.doors}>
+          {offer && isUnpaid ? <WaysToPay screen={screen} offer={offer} /> : <Credit screen={screen} />}
+        </div>
+        {offer && offer.runsOn > 0 && (
+          <p className={`${css.text} ${look.roomy}`}>{depositSentence(wording, offer)}</p>
+        )}
       </div>
       <KeyBar
         badge="*"
         change={change > 0 ? wording.money(change) : undefined}
-        aside={offer && <AmountList kind="tariff" rows={listTariff(wording, offer)} />}
+        aside={offer && <Tariff offer={offer} />}
       />
     </>
   );
 }
 
-function WaysToPay({
-  screen,
-  offer,
-}: CopyingProps & { readonly offer: NonNullable<ScreenOf<"copying">["offer"]> }) {
+/** A small screen has no room for four prices, so it shows A3 as a multiple. */
+function Tariff({ offer }: { readonly offer: Offer }) {
+  const rows = listTariff(useWording(), offer);
+  if (rows.length <= 2) return <AmountList kind="tariff" rows={rows} />;
+  return (
+    <>
+      <div className={look.roomy}>
+        <AmountList kind="tariff" rows={rows} />
+      </div>
+      <div className={look.cramped}>
+        <AmountList kind="tariff" rows={[...rows.slice(0, 2), ["A3", `×${offer.pagesPerA3}`]]} />
+      </div>
+    </>
+  );
+}
+
+function WaysToPay({ screen, offer }: CopyingProps & { readonly offer: Offer }) {
   const wording = useWording();
   const { say, language } = wording;
   const ways = Object.entries({
@@ -131,7 +153,9 @@ function Credit({ screen }: CopyingProps) {
       <div className={look.plate}>
         {cardAmounts.length > 0 ? <BankCard screen={screen} /> : <AmountList kind="bill" rows={bill} />}
         {offer?.coins && cardAmounts.length === 0 && (
-          <p className={`${css.text} ${look.roomy}`}>{say("photocopy.add")}</p>
+          <p className={`${css.text} ${look.roomy}`}>
+            {judgeChange(offer) === "exact" ? say("photocopy.add") : changeSentence(wording, offer)}
+          </p>
         )}
       </div>
     </>

@@ -103,7 +103,7 @@ function SimulatedKeypad() {
 }
 
 /** Values of the simulated coins, in ten-thousandths of the currency unit. */
-const coins = [1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
+const coins = [500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000];
 
 function SimulatedCoins() {
   const { say, money } = useWording();

@@ -145,7 +145,11 @@ function Invitation({
         {say("kiosk.card")} <small>{say("kiosk.card.or")}</small>
       </h1>
       {notice !== undefined && <p className={css.text}>{notice}</p>}
-      {screen.state === "idle" && screen.cutOff && <p className={css.text}>{say("screen.idle.cut-off")}</p>}
+      {screen.state === "idle" && screen.cutOff && (
+        <p className={css.text}>
+          {say(screen.photocopySuspended ? "photocopy.suspended" : "screen.idle.cut-off")}
+        </p>
+      )}
       <BackgroundJobs behind={screen.behind} />
       <StoppedPrinters />
     </div>

@@ -1,7 +1,7 @@
 // The idle screen where people photocopy without an account: photocopy, type a code, or send a document.
 import { IconId } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { changeSentence, judgeChange } from "../../daemon/words/photocopy-sentences.ts";
+import { changeSentence, depositSentence, judgeChange } from "../../daemon/words/photocopy-sentences.ts";
 import { TouchButton } from "./controls.tsx";
 import keypad from "./drawings/keypad.svg";
 import printer from "./drawings/printer.svg";
@@ -53,6 +53,7 @@ export default function WelcomeScreen({ offer, portal, showKeypad, buyCard, chil
       {offer.coins && judgeChange(offer) !== "exact" && (
         <p className={css.text}>{changeSentence(wording, offer)}</p>
       )}
+      {offer.runsOn > 0 && <p className={css.text}>{depositSentence(wording, offer)}</p>}
       <div className={look.notices}>{children}</div>
       <h1 className={look.cardLine}>
         <IconId aria-hidden /> {say("photocopy.have-card")}

@@ -59,6 +59,9 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
             <Text fw={600}>{price}</Text>
           </Group>
         ))}
+      {tariff && tariff.least > tariff.mono && (
+        <Text>{say("photocopy.deposit", { amount: money(tariff.least - tariff.mono) })}</Text>
+      )}
       {tariff && credit >= tariff.least && (
         <>
           <Button size="lg" loading={open.isPending} onClick={() => open.mutate()}>

@@ -187,6 +187,8 @@ export interface TillState {
   readonly periods: Readonly<Partial<Record<ClosingSpan, TillPeriod>>>;
   /** The most recent receipts, newest first. */
   readonly recent: readonly TillReceipt[];
+  /** At an observer's machine: what its last payers have paid in and not got back, newest first. */
+  readonly returnable?: readonly { readonly user: UserId; readonly amount: Money }[];
   /** Unclaimed cash since the till was last counted, oldest first. */
   readonly unclaimed?: readonly UnclaimedCash[];
 }

@@ -126,7 +126,7 @@ export interface TrialResult {
 export interface CopierTrial extends TrialResult {
   /** Set if the test showed that locking the copier stops it before it has made all its copies. */
   readonly locked?: true;
-  /** Sheets that still came out after the copier was locked. */
+  /** Sheets that still came out after the copier was locked, plus one as a margin. */
   readonly runsOn?: number;
   readonly color?: TrialResult;
   readonly scan?: TrialResult;
@@ -177,6 +177,13 @@ export function controlOf({
   const isLocked = copierInterface === "coin-box" ? trial.locked : panel?.trial?.locked;
   return isLocked ? "locked" : "counted";
 }
+
+/**
+ * Returns how many sheets early a copier is locked. A visitor has paid for their last page and expects it, so they
+ * are spared the trial's margin. A sheet that slips through all the same is a debt of their visit.
+ */
+export const sheetsHeldBack = ({ trial }: Pick<Copier, "trial">, isVisitor = false): number =>
+  Math.max(0, (trial?.runsOn ?? 0) - (isVisitor ? 1 : 0));
 
 /** Functions that a card can unlock, as far as the copier distinguishes them. */
 export const copierFunctions = ["copy", "copy-color", "scan", "fax"] as const;

@@ -11,6 +11,8 @@ export interface CoinValues {
 export interface CopyTariff {
   readonly mono: Money;
   readonly color?: Money;
+  /** How many pages the copier counts for an A3 side, if a trial has shown it. */
+  readonly pagesPerA3?: number;
   /** Sheets that still come out after the copier is locked, which the credit has to cover too. */
   readonly runsOn: number;
 }

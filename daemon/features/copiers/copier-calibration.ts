@@ -76,7 +76,8 @@ export async function runCopierTrial(
   const open = (functions: readonly CopierFunction[]): Promise<void> | undefined =>
     meter.open?.(new Set(functions), signal);
   const first = await meter.read(signal);
-  const needed = neededFeatures[part];
+  // A coin-box interface reports no sizes, but its trial shows how many pulses an A3 side sends.
+  const needed = part === "a3" && meter.open ? undefined : neededFeatures[part];
   if (needed && !counterFeaturesOf(first).includes(needed)) return refuse("copier-counter-unknown");
   const poll = async (): Promise<PriceMovements> => {
     await clock.sleep(meter.lookMs, signal);

@@ -1,7 +1,7 @@
 // Controls one copier that stands next to a terminal of this box. Polls the copier's counters, unlocks the
 // copier for the signed-in user, and records the pages made in the ledger.
 import type { Purse } from "../../domain/limits/purse.ts";
-import { type CopierFunction, controlOf } from "../../domain/printers/copier.ts";
+import { type CopierFunction, controlOf, sheetsHeldBack } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
@@ -454,7 +454,11 @@ export class CopierPoint {
     // Stay locked while the copier's counters are not trusted (they went down or jumped), because copies
     // would be free.
     if (!terms || this.record.doubt || this.#begun !== this.#session) return [];
-    return listAffordableFunctions(terms, unbooked, this.#parts.copier.trial?.runsOn);
+    return listAffordableFunctions(
+      terms,
+      unbooked,
+      sheetsHeldBack(this.#parts.copier, this.#session?.isVisitor),
+    );
   }
 
   /** After a session, its money stays reserved until its pages are booked. */

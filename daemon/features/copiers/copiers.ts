@@ -6,7 +6,7 @@ import { isBudgetAccount, type Purse, payingAccount } from "../../domain/limits/
 import { join } from "node:path";
 import { type IoModule, openIoModule } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
-import { controlOf, type Copier, type CopierTerms } from "../../domain/printers/copier.ts";
+import { controlOf, type Copier, type CopierTerms, sheetsHeldBack } from "../../domain/printers/copier.ts";
 import { panelPlaceOf } from "../../domain/printers/copier-panel.ts";
 import type {
   AccountId,
@@ -155,6 +155,8 @@ export class Copiers {
    */
   visitorTariff(terminal: TerminalName, group?: string): CopyTariff | undefined {
     const [first, ...others] = this.#copiersAt(terminal).map(({ copier, point, panel }) => {
+      // A copier that is locked by its own panel opens only for an account.
+      if (copier.interface !== "coin-box") return undefined;
       if (controlOf(copier) !== "locked" || point.silentSince !== undefined || point.record.doubt)
         return undefined;
       const terms = this.#parts.accounting.query({
@@ -165,11 +167,14 @@ export class Copiers {
       if (!terms?.functions.includes("copy")) return undefined;
       const hasColor = (panel || copier.profile === "two-lines") && terms.functions.includes("copy-color");
       const color = hasColor ? { color: terms.prices["copy-color"] } : {};
-      return { mono: terms.prices.copy, ...color, runsOn: copier.trial?.runsOn ?? 0 };
+      const a3 = copier.trial?.a3;
+      const large = a3?.total && a3.total % a3.made === 0 ? { pagesPerA3: a3.total / a3.made } : {};
+      return { mono: terms.prices.copy, ...color, ...large, runsOn: sheetsHeldBack(copier, true) };
     });
-    return others.every((each) => each?.mono === first?.mono && each?.color === first?.color)
-      ? first
-      : undefined;
+    if (!first || others.some((each) => each?.mono !== first.mono || each.color !== first.color))
+      return undefined;
+    const { pagesPerA3, ...withoutA3 } = first;
+    return others.every((each) => each?.pagesPerA3 === pagesPerA3) ? first : withoutA3;
   }
 
   /** Resolves to whether all pages of a user's ended session at a terminal are counted and charged. */

@@ -1,7 +1,7 @@
 // Finds the prices and limits of the user who is signed in at a copier, and tells them to the terminal.
 import { defined } from "../../domain/defined.ts";
 import { money } from "../../domain/money/money.ts";
-import type { CopierSessionTotals, CopierTerms } from "../../domain/printers/copier.ts";
+import { type CopierSessionTotals, type CopierTerms, sheetsHeldBack } from "../../domain/printers/copier.ts";
 import type { Query } from "../../state/queries.ts";
 import { findCopyObstacle, priceUnbookedPages } from "./allowed-functions.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
@@ -64,7 +64,7 @@ function findOutlook(
 ): Pick<CopierSessionTotals, "obstacle" | "left" | "missing"> {
   const { terms, unbooked } = standingOf(parts, session);
   if (!terms || !parts.meter.open) return {};
-  const runsOn = parts.copier.trial?.runsOn ?? 0;
+  const runsOn = sheetsHeldBack(parts.copier, session.isVisitor);
   const obstacle = parts.file.record.doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);
   if (!session.isVisitor || terms.credit === undefined || terms.purse) return defined({ obstacle });
   const left = terms.credit - priceUnbookedPages(unbooked, terms).cost;

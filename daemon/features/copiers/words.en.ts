@@ -86,6 +86,7 @@ export const copiers = {
   },
   "copier.trial.right.color": "Colour is counted as colour.",
   "copier.trial.right.scan": "Scans are counted as scans.",
+  "copier.trial.double.a3": "An A3 copy is charged as two pages.",
   "copier.trial.right.a3": "A3 is counted as A3.",
   "copier.trial.wrong": "Pages made: {made}. Counted: {counted}.",
   "copier.trial.wrong.a3": "A3 wasn't recognised. Copies are charged as A4.",

@@ -92,6 +92,7 @@ export const copiers: Translation<typeof english> = {
   },
   "copier.trial.right.color": "La couleur est bien comptée.",
   "copier.trial.right.scan": "Les numérisations sont bien comptées.",
+  "copier.trial.double.a3": "Une copie A3 est débitée comme deux pages.",
   "copier.trial.right.a3": "Le A3 est bien compté.",
   "copier.trial.wrong": "Pages faites : {made}. Comptées : {counted}.",
   "copier.trial.wrong.a3": "Le A3 n'a pas été reconnu. Les copies sont débitées en A4.",

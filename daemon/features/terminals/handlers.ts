@@ -58,8 +58,8 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "GET /api/v1/me/visit/copier": (context, { query }) => {
     const offer = findWalkUp(context, query.ticket)?.offer;
     if (!offer) return refuse("copier-unavailable");
-    const { mono, color, runsOn } = offer;
-    return { mono, ...defined({ color }), least: (runsOn + 1) * mono };
+    const { mono, color, pagesPerA3, runsOn } = offer;
+    return { mono, ...defined({ color, pagesPerA3 }), least: (runsOn + 1) * mono };
   },
 
   "POST /api/v1/me/visit/copier": (context, { me, body }) => {

@@ -8,6 +8,7 @@ import { PaymentDevices } from "./devices/payment-devices.ts";
 import { scheduleTillClosings } from "./period-closing.ts";
 import { chooseLanguage } from "../../words/offered-languages.ts";
 
+export { returnableCredit, waitForDevice } from "./devices/change.ts";
 export type { PaymentDevices } from "./devices/payment-devices.ts";
 export type { WalkUpVisit, WalkUpVisits } from "./devices/walk-up-visits.ts";
 export { handlers } from "./handlers.ts";

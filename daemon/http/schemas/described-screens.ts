@@ -158,6 +158,7 @@ const plainScreens = [
     ...atPrinters,
     terminal: z.string(),
     cutOff: optionalFlag,
+    photocopySuspended: optionalFlag,
     sellsCards: optionalMoney,
     photocopy: copyOffer.exactOptional(),
   }),

@@ -10,6 +10,7 @@ export const coinValues = z.object({ taken: z.array(moneyOut), given: z.array(mo
 export const copyOffer = z.object({
   mono: moneyOut,
   color: moneyOut.exactOptional(),
+  pagesPerA3: z.int().exactOptional(),
   runsOn: z.int(),
   coins: coinValues.exactOptional(),
   cards: optionalFlag,

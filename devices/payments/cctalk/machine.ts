@@ -1,4 +1,4 @@
-// Simulated ccTalk devices for the demo: a coin acceptor, a bill validator and a hopper that speak the wire
+// Simulated ccTalk devices for the demo: a coin acceptor, a bill validator and hoppers that speak the wire
 // protocol. They imitate no real model; the drivers are tested against `test/fakes/cctalk/`.
 import { type ChecksumKind, decodeFrame, encodeFrame, type MoneyEvent } from "./codec.ts";
 
@@ -143,7 +143,7 @@ class CoinHopper {
 
 /** The simulated bus: every device receives every byte, and the line echoes what is sent. */
 export class CashMachine {
-  readonly hopper = new CoinHopper(3, 50, 40);
+  readonly hoppers = [new CoinHopper(3, 50, 200), new CoinHopper(4, 10, 200), new CoinHopper(5, 5, 200)];
   readonly #acceptor = new Acceptor(2, "sum");
   readonly #validator = new Validator(40, "crc");
   readonly #now: () => number;
@@ -162,7 +162,7 @@ export class CashMachine {
     this.#receivedAt = this.#now();
     this.#received.push(...bytes);
     for (;;) {
-      const device = [this.#acceptor, this.#validator, this.hopper].find(
+      const device = [this.#acceptor, this.#validator, ...this.hoppers].find(
         ({ at }) => at === this.#received[0],
       );
       const frame = decodeFrame(Uint8Array.from(this.#received), device?.check ?? "sum");

@@ -1,4 +1,4 @@
-// A simulated coin acceptor, bill validator and hopper; a command inserts coins. The real driver talks ccTalk
+// A simulated coin acceptor, bill validator and hoppers; a command inserts coins. The real driver talks ccTalk
 // to them.
 import { defineDriver } from "../../define.ts";
 import { cctalkOptions, openCctalk } from "./driver.ts";
@@ -13,7 +13,8 @@ export const simulatedCoins = defineDriver({
   open: async ({ port, options: { refused }, report, timers }) => {
     const machine = new CashMachine(() => timers.monotonic());
     const hand = await port.open({ insert: async (cents) => machine.insert(cents) });
-    const options = { ...cctalkOptions.parse({ validator: 40, hoppers: [3] }), refused };
+    const hoppers = machine.hoppers.map(({ at }) => at);
+    const options = { ...cctalkOptions.parse({ validator: 40, hoppers }), refused };
     const line = {
       open: async (_settings: unknown, onData: (bytes: Uint8Array) => void) => ({
         write: async (bytes: Uint8Array) => void timers.after(1, () => onData(machine.receive(bytes))),

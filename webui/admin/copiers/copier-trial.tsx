@@ -34,8 +34,10 @@ export function CopierTrial({ copier, startsAtOnce }: Props) {
   useEffect(() => {
     if (startsAtOnce) run.mutate(isCounted ? "stopped" : "counted");
   }, [startsAtOnce, isCounted, run.mutate]);
+  const isWired = copier.interface === "coin-box";
   const extraParts = (["color", "scan", "a3"] as const).filter(
-    (part) => isCounted && (trial[part] || counters[featureByPart[part]] !== "unknown"),
+    (part) =>
+      isCounted && (trial[part] || (part === "a3" && isWired) || counters[featureByPart[part]] !== "unknown"),
   );
   const renderButton = (part: Part, label: string, isDone: boolean) => (
     <Button
@@ -69,9 +71,7 @@ export function CopierTrial({ copier, startsAtOnce }: Props) {
         {extraParts.map((part) =>
           renderButton(part, say(`copier.trial.start.${part}`), startsAtOnce || trial?.[part] !== undefined),
         )}
-        {isCounted &&
-          copier.interface === "coin-box" &&
-          renderButton("stopped", say("admin.copier.lock"), trial.locked === true)}
+        {isCounted && isWired && renderButton("stopped", say("admin.copier.lock"), trial.locked === true)}
       </Group>
       {running && (
         <Alert role="status">

@@ -20,6 +20,7 @@ export const walkUpRoutes = defineRoutes("me", {
     answer: z.object({
       mono: moneyOut,
       color: moneyOut.exactOptional(),
+      pagesPerA3: z.int().exactOptional(),
       least: moneyOut.meta(note("The credit that opens the copier", "Le crédit qui ouvre le copieur")),
     }),
   },

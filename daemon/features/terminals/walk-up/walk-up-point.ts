@@ -10,12 +10,18 @@ import { createSerialQueue } from "../../../runtime/serial-queue.ts";
 import type { LeavingVisitor, WalkUpService, WalkUpTerminal } from "../../../terminals/walk-up-interface.ts";
 import type { Copiers } from "../../copiers/index.ts";
 import { closeUser, type Visits } from "../../people/index.ts";
-import type { PaymentDevices, WalkUpVisit, WalkUpVisits } from "../../tills/index.ts";
-import { type ChangeParts, creditOfVisitor, giveChange } from "./change.ts";
+import {
+  type PaymentDevices,
+  returnableCredit,
+  type WalkUpVisit,
+  type WalkUpVisits,
+} from "../../tills/index.ts";
+import { type EndingParts, settleVisit } from "./visit-ending.ts";
 import { createCopierTicket } from "./links.ts";
 
-export interface WalkUpParts extends ChangeParts, Pick<Core, "config" | "cutOff" | "box"> {
-  readonly paymentDevices: ChangeParts["paymentDevices"] & Pick<PaymentDevices, "takesCards">;
+export interface WalkUpParts extends EndingParts, Pick<Core, "config" | "cutOff" | "box"> {
+  readonly paymentDevices: EndingParts["paymentDevices"] &
+    Pick<PaymentDevices, "takesCards" | "mayGiveChange">;
   readonly copiers: Pick<Copiers, "settle" | "visitorTariff" | "bookCounted">;
   readonly walkUpVisits: WalkUpVisits;
   readonly visits: Pick<Visits, "codeOf">;
@@ -37,6 +43,7 @@ export class WalkUpPoint implements WalkUpService {
   readonly #terminal: WalkUpTerminal;
   readonly #inTurn = createSerialQueue();
   #offer: CopyOffer | undefined;
+  #isSuspended = false;
   #usedAt: number;
   /** The visitor who is getting change or reading their receipt. The slot is closed meanwhile. */
   #leaving: UserId | undefined;
@@ -50,6 +57,10 @@ export class WalkUpPoint implements WalkUpService {
 
   get offer(): CopyOffer | undefined {
     return this.#offer;
+  }
+
+  get isSuspended(): boolean {
+    return this.#isSuspended;
   }
 
   get coins(): CoinValues | undefined {
@@ -66,9 +77,12 @@ export class WalkUpPoint implements WalkUpService {
 
   /** Follows the devices, the prices and the visit's credit. */
   async look(): Promise<void> {
-    const before = this.#offer;
-    this.#offer = this.#findOffer();
-    if (JSON.stringify(before) !== JSON.stringify(this.#offer)) this.#terminal.offerChanged();
+    const before = JSON.stringify([this.#offer, this.#isSuspended]);
+    const offer = this.#findOffer();
+    // A cut-off box can neither begin a visit nor give change.
+    this.#isSuspended = offer !== undefined && this.#parts.cutOff.since() !== undefined;
+    this.#offer = this.#isSuspended ? undefined : offer;
+    if (before !== JSON.stringify([this.#offer, this.#isSuspended])) this.#terminal.offerChanged();
     if (this.#offer || this.#visit) await this.#inTurn(() => this.#followVisit());
   }
 
@@ -80,18 +94,25 @@ export class WalkUpPoint implements WalkUpService {
       const user = (await walkUpVisits.begin(visit.user)) ?? refuse("visits-off");
       if (isRefusal(user)) return user;
       if (this.#slot) await walkUpVisits.mark(this.#name, "hasSlot");
-      return { user, paid: creditOfVisitor(this.#parts, user.id), isEnding: visit.isEnding === true };
+      return { user, paid: returnableCredit(this.#parts, user.id), isEnding: visit.isEnding === true };
     });
   }
 
   /** Opens the copier for a visitor who has paid on their phone, unless somebody else is using the terminal. */
   admit(user: User): Refusal | undefined {
     if (!this.#offer) return refuse("copier-unavailable");
-    const missing = (this.#offer.runsOn + 1) * this.#offer.mono - creditOfVisitor(this.#parts, user.id);
+    const missing = (this.#offer.runsOn + 1) * this.#offer.mono - returnableCredit(this.#parts, user.id);
     // Without this, a bystander's empty visit could wait on the screen for the next person's coins.
     if (missing > 0) return refuse("account-limit-reached", { missing });
     if (!this.#visit || !this.#hasMoney(this.#visit)) this.#terminal.admit(user);
     return this.#terminal.user() === user.id ? undefined : refuse("terminal-busy");
+  }
+
+  yieldToSignIn(): boolean {
+    if (this.#terminal.user() !== undefined) return true;
+    if (this.#visit && this.#slot?.hasJustPaid(this.#visit.user)) return false;
+    this.#slot?.expect(undefined);
+    return true;
   }
 
   bookCopies(): Promise<void> {
@@ -107,7 +128,7 @@ export class WalkUpPoint implements WalkUpService {
     this.#slot?.expect(undefined);
     try {
       if (isWalkUp) await walkUpVisits.mark(terminal, "isEnding");
-      const ending = await giveChange(this.#parts, { ...visitor, terminal, hasSlot, isWalkUp });
+      const ending = await settleVisit(this.#parts, { ...visitor, terminal, hasSlot, isWalkUp });
       if (ending) return ending;
     } catch (error) {
       log.warn("a visitor got no change", { error, terminal });
@@ -122,14 +143,15 @@ export class WalkUpPoint implements WalkUpService {
   }
 
   #findOffer(): CopyOffer | undefined {
-    const { config, cutOff, copiers, paymentDevices, takesPhones, origin, accounting, box } = this.#parts;
-    if (!config.visits.open || cutOff.since() !== undefined) return undefined;
+    const { config, copiers, paymentDevices, takesPhones, origin } = this.#parts;
+    if (!config.visits.open) return undefined;
     const tariff = copiers.visitorTariff(this.#name, config.visits.group || undefined);
-    // A box without a vote may give neither change nor a voucher.
-    if (!tariff || accounting.query({ name: "box", id: box })?.role === "observer") return undefined;
+    if (!tariff) return undefined;
+    const takesMoney = paymentDevices.mayGiveChange(this.#name);
+    const isSlotFree = this.#terminal.user() !== undefined || this.#mayExpectCoins();
     const ways = defined({
-      coins: this.#terminal.user() !== undefined || this.#mayExpectCoins() ? this.coins : undefined,
-      cards: paymentDevices.takesCards(this.#name) || undefined,
+      coins: takesMoney && isSlotFree ? this.coins : undefined,
+      cards: (takesMoney && paymentDevices.takesCards(this.#name)) || undefined,
       phone: takesPhones()
         ? `${origin()}/guest?copy=${createCopierTicket(this.#parts, this.#name)}`
         : undefined,
@@ -155,7 +177,7 @@ export class WalkUpPoint implements WalkUpService {
       this.#usedAt = clock.monotonic();
       if (user && !isUserActive(user, clock.now() + lastCallMs)) this.#terminal.giveBack();
     } else if (age > resumeMs || (user && !isUserActive(user, clock.now()))) return this.#endVisit(visit);
-    else if (visit.isEnding || creditOfVisitor(this.#parts, visit.user) > 0) this.#terminal.resume();
+    else if (visit.isEnding || returnableCredit(this.#parts, visit.user) > 0) this.#terminal.resume();
     else if (age > reuseMs && !this.#hasMoney(visit)) {
       this.#slot?.expect(undefined);
       return this.coins && !this.#slot?.isClosedFor(visit.user) ? undefined : this.#endVisit(visit);
@@ -168,7 +190,7 @@ export class WalkUpPoint implements WalkUpService {
   }
 
   #hasMoney({ user }: WalkUpVisit): boolean {
-    return creditOfVisitor(this.#parts, user) > 0 || this.#slot?.hasUnbooked(user) === true;
+    return returnableCredit(this.#parts, user) > 0 || this.#slot?.hasUnbooked(user) === true;
   }
 
   /** Ends the visit whose receipt has left the screen. */

@@ -33,8 +33,6 @@ export interface CashPointParts extends Pick<Core, "box" | "clock" | "log"> {
 export interface CashSession {
   /** Whether the device can return coins. */
   readonly givesBack: boolean;
-  /** Pays out as much of `amount` as the hoppers can, and returns the amount paid. */
-  giveBack(amount: Money): Promise<Money>;
   end(): void;
 }
 
@@ -47,6 +45,9 @@ interface CashCustomer {
 /** Delay before retrying cash movements that could not be booked. */
 const retryDelayMs = 5_000;
 
+/** Longer than a coin takes to be booked and to come onto the screen. */
+const justPaidMs = 3_000;
+
 const centsToMoney = (cents: number): Money => money((cents * currencyUnit) / 100);
 
 export class CashPoint {
@@ -58,6 +59,7 @@ export class CashPoint {
   #open = false;
   #slotQueue: Promise<void> = Promise.resolve();
   #booking = false;
+  #lastCoin: { readonly owner: UserId | undefined; readonly at: number } | undefined;
   readonly #followers = new Set<(owner: UserId | undefined, amount: Money) => void>();
   /**
    * Sequence numbers of the coin pay-outs that are in progress, with a user waiting for the coins. The
@@ -121,6 +123,11 @@ export class CashPoint {
     return this.#parts.file.record.waiting.some((each) => each.kind !== "unclaimed" && each.user === user);
   }
 
+  /** Says whether a coin of this user fell a moment ago. */
+  hasJustPaid(user: UserId): boolean {
+    return this.#lastCoin?.owner === user && this.#parts.clock.monotonic() - this.#lastCoin.at < justPaidMs;
+  }
+
   /** Opens the coin slot for a user who has signed in. */
   visit(customer: CashCustomer): CashSession {
     this.#customer = customer;
@@ -130,7 +137,6 @@ export class CashPoint {
       get givesBack() {
         return canPayOut();
       },
-      giveBack: (amount) => this.payOut(customer.user, amount),
       end: () => {
         if (this.#customer !== customer) return;
         this.#customer = undefined;
@@ -157,7 +163,14 @@ export class CashPoint {
     const controls = this.#controls;
     this.#controls = undefined;
     await this.#slotQueue;
-    await controls?.admit(false).catch(() => undefined);
+    await controls
+      ?.admit(false)
+      .catch((error: unknown) =>
+        this.#parts.log.warn("the slot of a removed coin acceptor may still be open", {
+          error,
+          till: this.#parts.till,
+        }),
+      );
     await this.#parts.file.change(({ position: _position, owner: _owner, ...record }) => record);
   }
 
@@ -207,6 +220,7 @@ export class CashPoint {
     const { file, clock } = this.#parts;
     const at = clock.now();
     const { owner } = file.record;
+    if (amounts.length > 0) this.#lastCoin = { owner, at: clock.monotonic() };
     await file.change((record) => {
       const movements = [
         ...amounts.map((cents) => {
@@ -327,6 +341,14 @@ export class CashPoint {
 
   /** Pays out as much of `amount` as the hoppers can, and returns the amount paid. */
   async payOut(user: UserId, amount: Money): Promise<Money> {
+    const hoppers = this.#workingHoppers.length;
+    const paid = await this.#runHoppers(user, amount);
+    // The other hoppers make up for one that has just run empty.
+    const mayGiveMore = paid < amount && this.#workingHoppers.length < hoppers;
+    return mayGiveMore ? money(paid + (await this.payOut(user, money(amount - paid)))) : paid;
+  }
+
+  async #runHoppers(user: UserId, amount: Money): Promise<Money> {
     const { file, clock } = this.#parts;
     const orders = await planHopperOrders(this.#workingHoppers, Math.floor((amount * 100) / currencyUnit));
     const sum = centsToMoney(sumBy(orders, (order) => order.cents * order.coins));

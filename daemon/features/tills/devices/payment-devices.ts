@@ -1,19 +1,18 @@
 // Manages the payment devices at this box's terminals: coin acceptors, card readers, and vending machines
 // that users pay from their credit.
-import { type CoinTrial, runCoinTrial } from "./coin-trial.ts";
+import { type Change, giveChange } from "./change.ts";
+import { type CoinTrial, takeTrialCoin } from "./coin-trial.ts";
 import { join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
 import type { Core } from "../../../core.ts";
-import type { CommandId, TerminalName, TillName, UserId } from "../../../domain/ids.ts";
+import type { TerminalName, TillName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
-import { type Money, money, zero } from "../../../domain/money/money.ts";
+import type { Money } from "../../../domain/money/money.ts";
 import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
-import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
-import { uuidv7 } from "../../../runtime/random.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
-import { deriveLeftoverVoucherCode, voucherIndex } from "../../vouchers/index.ts";
+import { observerChangeFrom } from "../../../state/feature-levels.ts";
 import { CardSales, type SoldCard } from "./card-sale.ts";
 import { type CardPayment, CardTerminal } from "./card-terminal.ts";
 import { CashPoint, type CashSession } from "./coin-acceptor.ts";
@@ -43,7 +42,7 @@ interface PaymentDevicesParts extends Pick<Core, "random" | "box" | "zone" | "cl
 }
 
 /** A terminal's payment devices as used by one signed-in user. */
-interface PaymentSession extends Pick<CashSession, "givesBack" | "end"> {
+interface PaymentSession extends CashSession {
   /** Pays out coins. If some of the amount is issued as a voucher instead, returns its code and value. */
   giveBack(amount: Money): Promise<{ readonly code?: string; readonly amount?: Money }>;
 }
@@ -141,13 +140,9 @@ export class PaymentDevices {
     const user = tester ?? (await this.#parts.beginVisit?.()) ?? refuse("coin-trial-needs-person");
     if (isRefusal(user)) return user;
     if (point.hasCustomer) return refuse("terminal-in-use");
-    const trial = await runCoinTrial(point, user.id, this.#parts.clock, signal);
-    const { code } = await this.issueVoucherForRest(
-      terminal,
-      user.id,
-      money(trial.inserted - trial.returned),
-    );
-    return code === undefined ? trial : { ...trial, voucher: code };
+    const inserted = await takeTrialCoin(point, user.id, this.#parts.clock, signal);
+    const { returned, voucher } = await this.giveChange(terminal, user.id, inserted);
+    return voucher ? { inserted, returned, voucher: voucher.code } : { inserted, returned };
   }
 
   /** Adds a terminal's till in the name of an operator, because a box without a vote may not do so itself. */
@@ -236,10 +231,7 @@ export class PaymentDevices {
       get givesBack() {
         return slot?.givesBack ?? false;
       },
-      giveBack: async (amount) => {
-        const paidOut = (await slot?.giveBack(amount)) ?? zero;
-        return this.issueVoucherForRest(terminal, customer.user, money(amount - paidOut));
-      },
+      giveBack: async (amount) => (await this.giveChange(terminal, customer.user, amount)).voucher ?? {},
       end: () => {
         slot?.end();
         vending?.visit(undefined);
@@ -248,33 +240,19 @@ export class PaymentDevices {
     };
   }
 
-  /**
-   * Issues a voucher for the amount that could not be paid out in coins. Only temporary anonymous users
-   * (visits) get a voucher, because their accounts expire soon. Other users keep the credit. The voucher takes the
-   * whole balance, unless `limit` is given.
-   */
-  async issueVoucherForRest(
-    terminal: TerminalName,
-    user: UserId,
-    amount: Money,
-    limit?: { readonly atMost: Money },
-  ): Promise<{ code?: string; amount?: Money }> {
-    const { accounting, random, secrets, titleOf, box, clock } = this.#parts;
-    if (amount <= 0 || accounting.query({ name: "user", id: user })?.visit === undefined) return {};
-    const id = `rest.${uuidv7(clock.now(), random)}` as CommandId;
-    const code = deriveLeftoverVoucherCode(secrets, id);
-    const batch = { id: tillOf(terminal), title: titleOf(terminal, "till") };
-    const by: Actor = { kind: "box", name: box };
-    const outcome = await accounting.execute({
-      name: "give-voucher",
-      by,
-      id,
-      user,
-      batch,
-      voucher: voucherIndex(secrets, code),
-      ...limit,
-    });
-    return isRefusal(outcome) ? {} : { code: formatVoucherCode(code), amount: outcome.amount };
+  /** Gives back what is left of the amount that a person has paid at this terminal. */
+  giveChange(terminal: TerminalName, user: UserId, paid: Money): Promise<Change> {
+    const till = { till: tillOf(terminal), title: this.#parts.titleOf(terminal, "till") };
+    return giveChange({ ...this.#parts, ...till, slot: this.coinAcceptorAt(terminal) }, user, paid);
+  }
+
+  /** Says whether this box may book and give back a terminal's money. An observer cannot add the till itself. */
+  mayGiveChange(terminal: TerminalName): boolean {
+    const { accounting, box } = this.#parts;
+    const till = accounting.query({ name: "till", till: tillOf(terminal) })?.till;
+    if (till && (till.box !== box || !till.automatic)) return false;
+    if (accounting.query({ name: "box", id: box })?.role !== "observer") return true;
+    return till !== undefined && accounting.query({ name: "level" }) >= observerChangeFrom;
   }
 
   coinAcceptorAt(terminal: TerminalName): CashPoint | undefined {

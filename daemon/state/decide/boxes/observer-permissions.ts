@@ -1,6 +1,6 @@
 // Limits which commands an observer is allowed to send. An observer's disk could be stolen, so on its own it
-// is trusted only with commands about jobs, cards and printers. Any other command must come with a user's
-// browser session, opened by a voter.
+// is trusted only with commands about jobs, cards, printers and its machines' change. Any other command must
+// come with a user's browser session, opened by a voter.
 import { isKeyExpired, keyOfActor } from "../../../domain/access/api-key.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { hasPermission } from "../../../domain/access/role-permissions.ts";
@@ -15,6 +15,7 @@ import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { apiKeyOf } from "../access/api-keys.ts";
 import type { ObserverRule } from "../command-table.ts";
+import { isMachineChange } from "../money/machine-change.ts";
 import { isObserverBox } from "./observers.ts";
 
 /** Commands that a cut-off observer decided are checked later, when its journal is booked. */
@@ -27,7 +28,7 @@ export function checkObserverAuthority(
   if (requirement === "voter") return refuse("box-observes");
   if (requirement === "itself")
     return "box" in command && command.box === view.box ? undefined : refuse("box-observes");
-  if (hasValidApiKey(command, view)) return undefined;
+  if (hasValidApiKey(command, view) || isMachineChange(command, view)) return undefined;
   const user = findSessionUser(view);
   // Operators' roles are checked afterwards, in `daemon/state/decide/access/operator-permissions.ts`.
   const isOperator =

@@ -4,7 +4,7 @@ import { isWithinReach } from "../../../domain/access/role-permissions.ts";
 import { freeOwnBalance } from "../../../domain/money/account.ts";
 import { firstDayOfNextSpan } from "../../../domain/calendar.ts";
 import { defaultLastDay } from "../../../domain/money/credit-origin.ts";
-import { type UserId, userAccount } from "../../../domain/ids.ts";
+import { type TillName, type UserId, userAccount } from "../../../domain/ids.ts";
 import type { MoneyRow } from "../../../domain/money/ledger.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
@@ -19,6 +19,7 @@ import { calendarOf } from "../../place-time.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
+import { countReturnable } from "./machine-change.ts";
 import { moveCredit } from "./movement.ts";
 import { markCarriedOver, taxPayment, taxPayOut } from "./vat.ts";
 
@@ -156,6 +157,7 @@ function giveVoucher(command: Command<"give-voucher">, view: View): { amount: Mo
     names: rowFields,
   });
   if (isRefusal(moved)) return moved;
+  countReturnable(view, batch.id as TillName, id, paid);
   view.put(keys.voucher(voucher), { batch: batch.id, amount });
   view.put(keys.voucherBatch(batch.id), { ...before, count: before.count + 1 });
   return { amount };

@@ -31,7 +31,7 @@ test("a coin hopper that fails during a payout is disabled, and unpaid change is
     await hall.pass(50);
   };
   await insert(200);
-  await assert.rejects(visit.giveBack(money(20_000)), /silent/);
+  await assert.rejects(point.payOut(user, money(20_000)), /silent/);
   await insert(20);
   assert.deepEqual([hall.credit, visit.givesBack], [20, false]);
   controls.hoppers = [{ ...hopper, canGive: false }];
