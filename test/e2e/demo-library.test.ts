@@ -4,10 +4,39 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { Readable } from "node:stream";
 import { test } from "node:test";
-import { newDirectory, removeDirectory } from "./box-process.ts";
+import type { Screen } from "../../daemon/terminals/screen.ts";
+import { newDirectory, removeDirectory, until } from "./box-process.ts";
 import { demoTimeoutMs as timeout } from "./demo-run.ts";
 import { cookieOf, requestApi } from "../daemon/http/api-fixture.ts";
+
+/** Inserts 2.00 at the kiosk, makes six copies and leaves. Returns the receipt. */
+async function photocopy(kioskLink: string) {
+  const { origin: url, hash } = new URL(kioskLink);
+  const csrf = { "quoin-csrf": "kiosk" };
+  const bound = await requestApi({ url, headers: csrf }, "POST", "/api/v1/kiosk", {
+    body: { token: hash.slice(1) },
+  });
+  const headers = { ...csrf, cookie: cookieOf(bound) };
+  const send = (path: string, body: object) =>
+    until(`the kiosk to take ${path}`, async () => {
+      const { status } = await requestApi({ url, headers }, "POST", `/api/v1/kiosk/${path}`, { body });
+      return status === 200 || undefined;
+    });
+  await send("coins", { amount: 20_000 });
+  await send("copies", { function: "copy", pages: 6 });
+  await send("keys", { keys: "*" });
+  const live = await fetch(new URL("/api/v1/kiosk/live", url), { headers });
+  const input = Readable.from(live.body ?? []);
+  for await (const line of createInterface({ input })) {
+    const { screen }: { screen?: Screen } = JSON.parse(line || "{}");
+    if (screen?.state !== "receipt" || !screen.ending) continue;
+    input.on("error", () => undefined).destroy();
+    return screen.ending.receipt;
+  }
+  return undefined;
+}
 
 test("the demo library is set up for patrons, visitors and photocopies", { timeout }, async (t) => {
   const directory = await newDirectory();
@@ -45,6 +74,8 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
   assert.equal((await asLibrarian("visits")).keepHours, 24);
   assert.match(output, /type the code \d{8} /);
   assert.equal((await asLibrarian("copiers")).copiers[0].control, "locked");
+  const receipt = await photocopy(/^ +kiosk +(\S+)/m.exec(output)?.[1] ?? assert.fail(output));
+  assert.partialDeepStrictEqual(receipt, { pages: 6, total: 9_000, returned: 11_000 });
   const { steps } = await asLibrarian("first-run/steps");
   assert.deepEqual(
     steps.filter(({ state }: { state: string }) => state !== "done"),

@@ -67,7 +67,7 @@ export async function openKioskScreen(t: TestContext, box: TestBox, look: Screen
       params: { terminal: "hall" },
     });
     throw new Error(
-      `no ${what}: the terminal is in "${state}", and the page says ${await page.textContent("body")}`,
+      `no ${what}: the terminal is in "${state}", and the page says ${await page.locator("body").ariaSnapshot()}`,
       { cause },
     );
   };

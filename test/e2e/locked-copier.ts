@@ -1,9 +1,17 @@
-// Sets up a copier at the hall's terminal that has passed both trials, with copies at 0.15.
+// Sets up a copier at the hall's terminal that has passed its trials, with copies at 0.15 and A3 counted twice.
 import type { FakeIoModule } from "../fakes/io-module.ts";
 import { type TestBox, until } from "./box-process.ts";
 
 export const waitUntil = (what: string, isSo: () => boolean): Promise<true> =>
   until(what, async () => isSo() || undefined);
+
+/** Inserts a coin into the hall's simulated acceptor, as soon as its slot is open. */
+export const insertCoin = ({ client }: TestBox, amount: number): Promise<unknown> =>
+  until("the slot", () =>
+    client
+      .call("POST /api/v1/terminals/{terminal}/coins", { params: { terminal: "hall" }, body: { amount } })
+      .catch(() => undefined),
+  );
 
 export async function addLockedCopier(box: TestBox, module: FakeIoModule): Promise<void> {
   const params = { copier: "library" };
@@ -20,6 +28,7 @@ export async function addLockedCopier(box: TestBox, module: FakeIoModule): Promi
   });
   for (const [body, pages] of [
     [{}, 3],
+    [{ part: "a3", made: 1 }, 2],
     [{ part: "stopped", made: 10 }, 1],
   ] as const) {
     const trial = box.client.call("POST /api/v1/copiers/{copier}/trial", { params, body });

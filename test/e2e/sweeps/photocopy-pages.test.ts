@@ -1,20 +1,30 @@
-// Tests a visitor at the touch screen in its three sizes: photocopies by coins and by phone, and coins for a print.
+// Tests a visitor at the touch screen in its three sizes: photocopies by coins, bank card and phone, and coins
+// for a print.
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
 import type { Screen } from "../../../daemon/terminals/screen.ts";
 import { startModule } from "../../fakes/io-module.ts";
 import { startStripe, stripeKey, stripeWebhookSecret } from "../../../daemon/demo/payments/stripe-server.ts";
+import { CardOnReader } from "../../fakes/mdb-adapter.ts";
 import { needs } from "../../setup/tools.ts";
-import { hallConfig, until } from "../box-process.ts";
+import { hallConfig, newDirectory, until } from "../box-process.ts";
 import { browserTestMs, openBrowser, openWindow, sizes } from "../browser.ts";
-import { pressKeys, startHall, waitForScreen } from "../hall.ts";
+import { pressKeys, readScreenText, startHall, waitForScreen } from "../hall.ts";
 import { openKioskScreen } from "../kiosk-screen.ts";
-import { addLockedCopier } from "../locked-copier.ts";
+import { addLockedCopier, insertCoin, waitUntil } from "../locked-copier.ts";
 
 async function startLibrary(t: TestContext) {
-  const config = `${hallConfig}      - driver: simulated-coins\nvisits:\n  open: true\n`;
-  const { box } = await startHall(t, { box: { config } });
+  const data = await newDirectory();
+  const card = new CardOnReader(1_000);
+  const cable = await card.plugIn(join(data, "mdb"));
+  const config = `${hallConfig}      - driver: simulated-coins
+      - { driver: mdb-card-terminal, port: ${join(data, "mdb")} }
+visits: { open: true }
+`;
+  const { box } = await startHall(t, { box: { data, config } });
+  t.after(() => cable.unplug());
   const [module, stripe] = await Promise.all([startModule(), startStripe()]);
   t.after(() => Promise.all([module.close(), stripe[Symbol.asyncDispose]()]));
   const fields = { key: stripeKey, endpoint: stripeWebhookSecret, address: stripe.address };
@@ -27,6 +37,7 @@ async function startLibrary(t: TestContext) {
   return {
     box,
     module,
+    card,
     kiosk,
     phone: await openWindow(t, await openBrowser(t), { size: "phone" }),
     async shows(heading: RegExp, name: string): Promise<void> {
@@ -35,12 +46,6 @@ async function startLibrary(t: TestContext) {
         await kiosk.shows(heading, `photocopy-${name}-${size.width}`);
       }
     },
-    insert: (amount: number) =>
-      until("the slot", () =>
-        box.client
-          .call("POST /api/v1/terminals/{terminal}/coins", { params: { terminal: "hall" }, body: { amount } })
-          .catch(() => undefined),
-      ),
     /** Returns the address in the QR code of the offer or of the receipt. */
     async scan(): Promise<string> {
       const line = await kiosk.page.evaluate<string>(`fetch("/api/v1/kiosk/live").then(async ({ body }) => {
@@ -57,42 +62,65 @@ async function startLibrary(t: TestContext) {
   };
 }
 
-test("a visitor photocopies with coins and keeps the receipt, and the next one pays by phone", {
-  skip: needs("chromium-headless-shell"),
-  timeout: browserTestMs,
-}, async (t) => {
-  const { box, module, kiosk, phone, shows, insert, scan } = await startLibrary(t);
-  const { page } = phone;
+type Library = Awaited<ReturnType<typeof startLibrary>>;
+
+/** Two touches: one to read the prices, and one to leave. */
+async function copyWithCoins({ box, module, kiosk, phone, shows, scan }: Library): Promise<void> {
   await shows(/Vous avez une carte/, "idle");
   await kiosk.press(/Photocopier/);
   await shows(/Photocopier/, "ways");
-  await insert(20_000);
+  await waitForScreen(box, /A3 black €0\.30 A3 colour €1\.00 Gives change Insert €0\.15/);
+  await insertCoin(box, 20_000);
   await waitForScreen(box, /Start your copies/);
   module.pulse(6);
   await waitForScreen(box, /Credit left €1\.10/);
   await shows(/Lancez vos copies/, "credit");
   await kiosk.press(/Quitter/);
+  await waitForScreen(box, /Your change €1\.10 Receipt no\. \d+ 6 pages €0\.90/);
+  const link = await scan();
   await shows(/Reprenez votre monnaie/, "receipt");
-  await page.goto(await scan());
-  await page.getByText(/Bon de 0,10/).waitFor();
+  await phone.page.goto(link);
+  await phone.page.getByText(/1,10/).waitFor();
   await phone.picture("photocopy-phone-receipt");
-  await kiosk.press(/Quitter/);
+}
 
+/** Two touches open the copier: the offer, and the amount. */
+async function copyByCard({ box, module, card, kiosk, shows }: Library): Promise<void> {
+  await kiosk.press(/Photocopier/);
+  await kiosk.press(/0,75/);
+  await waitUntil("the reader to ask for a card", () => card.state === "VEND");
+  await shows(/carte/, "card");
+  card.hold();
+  await waitForScreen(box, /Credit left €0\.75 Start/);
+  module.pulse(5);
+  await shows(/Insérez 0,15/, "spent");
+  assert.equal(module.isOpen(), false);
+  await kiosk.press(/Quitter/);
+  await waitForScreen(box, /5 pages €0\.75/);
+  await kiosk.shows(/Merci/, "photocopy-card-receipt");
+}
+
+async function copyByPhone({ box, module, kiosk, phone, scan }: Library): Promise<void> {
+  const { page } = phone;
   await kiosk.press(/Photocopier/);
   await waitForScreen(box, /Insert/);
   await page.goto(await scan());
-  await page.getByRole("button", { name: /0,90/ }).waitFor();
+  await page.getByRole("button", { name: /0,75/ }).waitFor();
   await phone.picture("photocopy-phone-pay");
-  await page.getByRole("button", { name: /0,90/ }).click();
+  await page.getByRole("button", { name: /0,75/ }).click();
   await page.getByRole("button", { name: "Payer", exact: true }).click();
   await page.getByRole("button", { name: /Ouvrir le copieur/ }).click();
-  await waitForScreen(box, /Credit left €0\.90 Start/);
+  await waitForScreen(box, /Credit left €0\.75 Start/);
   await phone.picture("photocopy-phone-open");
   await phone.assertAccessible();
-  module.pulse(5);
+  module.pulse(4);
   await kiosk.press(/Quitter/);
   await waitForScreen(box, /€0\.15 stays on your phone/);
+  await kiosk.shows(/Merci/, "photocopy-phone-kept");
+}
 
+/** The visitor whose copies have used up most of their credit gets their document at once, and no warning. */
+async function payForPrint({ box, kiosk, phone: { page }, shows }: Library): Promise<void> {
   await page.goto(new URL("/guest", box.ready.http).href);
   const file = {
     name: "Dossier.pdf",
@@ -100,11 +128,27 @@ test("a visitor photocopies with coins and keeps the receipt, and the next one p
     buffer: Buffer.from(buildCalibrationPdf("Dossier")),
   };
   await page.locator("input[type=file]").first().setInputFiles(file);
-  await waitForScreen(box, /Hold up your card/);
   const { code } = await (await page.request.get(new URL("/api/v1/me/visit", box.ready.http).href)).json();
   await kiosk.press(/ai un code/);
-  await shows(/carte/, "code");
+  await shows(/carte|code/, "code");
   await pressKeys(box, `${code}#`);
   await kiosk.waitForElement(kiosk.page.getByText(/Insérez/));
   await shows(/document/, "due");
+  await insertCoin(box, 1_000);
+  await kiosk.press(/Quitter.*Rend 0,10/);
+  await waitForScreen(box, /Your change €0\.10 €0\.15 stays on your phone/);
+}
+
+test("visitors photocopy with coins, by bank card and by phone, and the last one is asked for coins to print", {
+  skip: needs("chromium-headless-shell", "socat"),
+  timeout: 2 * browserTestMs,
+}, async (t) => {
+  const library = await startLibrary(t);
+  for (const visit of [copyWithCoins, copyByCard, copyByPhone, payForPrint]) {
+    await visit(library);
+    await until("the idle screen", async () => {
+      await pressKeys(library.box, "*");
+      return /Hold up your card/.test(await readScreenText(library.box)) || undefined;
+    });
+  }
 });

@@ -163,14 +163,12 @@ export class CashPoint {
     const controls = this.#controls;
     this.#controls = undefined;
     await this.#slotQueue;
-    await controls
-      ?.admit(false)
-      .catch((error: unknown) =>
-        this.#parts.log.warn("the slot of a removed coin acceptor may still be open", {
-          error,
-          till: this.#parts.till,
-        }),
-      );
+    await controls?.admit(false).catch((error: unknown) =>
+      this.#parts.log.warn("the slot of a removed coin acceptor may still be open", {
+        error,
+        till: this.#parts.till,
+      }),
+    );
     await this.#parts.file.change(({ position: _position, owner: _owner, ...record }) => record);
   }
 

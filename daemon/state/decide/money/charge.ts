@@ -156,5 +156,7 @@ function notifyOfCredit(
   const low = view.get(keys.notices)?.lowCredit;
   if (fallsBelow(-after.overdraft))
     notifyUserAlways(view, user, "credit-low", { ...message, facts: { owes: 1 } });
-  else if (low !== undefined && fallsBelow(low)) notifyUser(view, user, "credit-low", message);
+  // A visitor pays for what they need, so their credit is meant to run out.
+  else if (user.visit === undefined && low !== undefined && fallsBelow(low))
+    notifyUser(view, user, "credit-low", message);
 }

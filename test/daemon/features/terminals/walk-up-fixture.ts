@@ -24,7 +24,7 @@ export const hall = "hall" as TerminalName;
 class CoinMachine implements CashControls {
   readonly takesMoney = true;
   readonly trouble = undefined;
-  readonly values = [10, 50, 100, 200];
+  readonly values = [5, 10, 50, 100, 200];
   isOpen = false;
   stock = 100;
   given = 0;
@@ -113,7 +113,7 @@ export async function startWalkUp(t: TestContext, copier: Partial<Copier> = {}) 
   const box = await startCopierBox(t, {
     address: "simulated:c",
     interface: "coin-box",
-    trial: { ...goodTrial, locked: true },
+    trial: { ...goodTrial, locked: true, runsOn: 1 },
     ...copier,
   });
   const prices = { copier: { mono: 1_500, color: 5_000 }, mono: 1_000, color: 5_000 };

@@ -176,6 +176,7 @@ test("reverted bank card payments bring no change out of a phone's credit", asyn
   await shows(/Credit left €0\.35/);
   await press("2");
   await shows(/Credit left €0\.95/);
+  assert.partialDeepStrictEqual(running().terminal.screen(), { change: 7_500 });
   await press("*");
   await shows(/€0\.20 stays on your phone/);
   assert.deepEqual([reader.acts, machine.given], [["authorise 15", "revert", "authorise 75", "revert"], 0]);
@@ -229,4 +230,57 @@ test("a visitor who signed in by code, paid in coins and copied gets change at t
   await until("a copy", () => copy(1) === undefined);
   await shows(/Your change €0\.85/);
   assert.equal(machine.given * 5, 85);
+});
+
+test("exactly one copy's price buys one copy", async (t) => {
+  const { shows, press, insert, copy } = await startWalkUp(t);
+  await insert(10);
+  await insert(5);
+  await shows(ready);
+  await shows(/Credit left €0\.15/);
+  assert.equal(copy(1), undefined);
+  await shows(/Credit left €0\.00 Insert €0\.15/);
+  assert.equal(copy(1)?.refused, "copier-closed");
+  await press("*");
+  await shows(/Receipt no\. \d+ 1 page €0\.15/);
+});
+
+test("a copier that stopped a sheet late in its trial announces a deposit before the first coin", async (t) => {
+  const { shows, press } = await startWalkUp(t, { trial: { ...goodTrial, locked: true, runsOn: 2 } });
+  await shows(/# Photocopy €0\.15 Gives change €0\.15 deposit/);
+  await press("#");
+  await shows(/deposit, returned at the end Insert €0\.30/);
+});
+
+test("a visitor who only prints gets a voucher for their own coins, and keeps their phone's credit", async (t) => {
+  const box = await startWalkUp(t);
+  const { shows, press, insert, running, machine } = box;
+  const user = await payByPhone(box, 100);
+  Object.assign(running().service, { signInByCode: async () => user, openCopier: () => undefined });
+  machine.stock = 4;
+  await press("123456#");
+  await insert(50);
+  await press("*");
+  await shows(/worth €0\.30/);
+  const credit = running().core.accounting.query({ name: "user-credit", user: user.id });
+  assert.deepEqual([machine.given * 5, credit?.balance], [20, 10_000]);
+});
+
+test("a card that comes right after a coin does not hide that coin", async (t) => {
+  const { shows, insert, running } = await startWalkUp(t);
+  running().service.user({ login: "hugo", card: "H1" });
+  await insert(50);
+  await running().terminal.card("H1");
+  assert.notEqual(running().terminal.signedIn(), "u-hugo");
+  await shows(/Credit left €0\.50/);
+});
+
+test("the idle slot closes as soon as a card is being checked", async (t) => {
+  const { until, running, machine, clock } = await startWalkUp(t);
+  await until("the slot to open", () => machine.isOpen);
+  Object.assign(running().service, { signInByCard: () => new Promise(() => undefined) });
+  const tappedAt = clock.now();
+  void running().terminal.card("H1");
+  await until("the slot to close", () => !machine.isOpen);
+  assert.equal(clock.now(), tappedAt);
 });

@@ -55,3 +55,27 @@ test("the coin slot stays closed while the box is unable to accept payments", as
     assert.equal(isOpen, mayTake);
   }
 });
+
+test("a hopper of smaller coins makes up for one that runs empty", async () => {
+  const hall = new PaymentTerminal();
+  const point = new CashPoint({ ...hall.restart(), box: hall.box.deps.box });
+  const fill = (cents: number, stock: number): Hopper => {
+    let given = 0;
+    return {
+      name: `hopper of ${cents}`,
+      cents,
+      get canGive() {
+        return given < stock;
+      },
+      countDispensed: async () => given,
+      give: async (coins) => void (given = Math.min(stock, given + coins)),
+    };
+  };
+  const hoppers = [fill(50, 1), fill(10, 100)];
+  point.reports.ready({ admit: async () => undefined, takesMoney: true, trouble: undefined, hoppers });
+  point.expect(user);
+  await hall.pass(50);
+  await point.reports.taken({ position: {}, amounts: [200] });
+  await hall.pass(50);
+  assert.deepEqual([await point.payOut(user, money(11_000)), hall.credit], [11_000, 90]);
+});

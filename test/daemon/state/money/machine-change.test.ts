@@ -1,0 +1,70 @@
+// Tests that an observer's machine gives back what a person paid into it, and nothing else.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type CommandId, rowId, takeBackCommandId, type UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { Command } from "../../../../daemon/state/commands.ts";
+import { ownFeatureLevel } from "../../../../daemon/state/feature-levels.ts";
+import { otherBox } from "../access/authority-samples.ts";
+import { amelie, byBox as by, createSchool, desk, operator } from "../school.ts";
+import { box } from "../world.ts";
+
+const user = "u-visitor" as UserId;
+const { name: till } = desk;
+
+/** Amélie has paid into the observer's machine, and a visitor has paid elsewhere. */
+function createMachine() {
+  const world = createSchool();
+  let commands = 0;
+  const next = () => ({ by, id: `c-${++commands}` as CommandId, reason: "Hall" });
+  const facts = { boxName: "away", fingerprint: "f", serial: "2", addresses: [], version: "1" };
+  world.must({ name: "report-box", by: operator, box, role: "voter" });
+  world.must({ name: "add-join-token", by: operator, hash: "secret" });
+  world.must({
+    name: "join-box",
+    by: operator,
+    hash: "secret",
+    box: otherBox,
+    level: ownFeatureLevel,
+    ...facts,
+  });
+  world.must({ name: "set-till", by: operator, till: { ...desk, box: otherBox, automatic: true } });
+  const visit = { login: "visit-1", displayName: "Visitor", language: "en", index: "i", digits: 8 };
+  world.must({ name: "begin-visit", by, user, ...visit, session: { hash: "h", address: "", agent: "" } });
+  world.must({ name: "top-up", ...next(), by: operator, user, amount: money(9_000) });
+  world.from = otherBox;
+  const send = (command: Command): string => {
+    const outcome = world.execute(command);
+    return isRefusal(outcome) ? outcome.refused : "done";
+  };
+  const pay = (payer: UserId, amount: number, form: "cash" | "card") => {
+    const header = next();
+    world.must({ name: "top-up", ...header, user: payer, amount: money(amount), till: { name: till, form } });
+    const payment = rowId(header.id, 0);
+    return { takeBack: () => send({ name: "take-back", by, id: takeBackCommandId(payment), till, payment }) };
+  };
+  pay(amelie, 9_000, "cash");
+  const batch = { id: till, title: "Hall" };
+  return {
+    pay,
+    coins: (amount: number) => send({ name: "pay-out-cash", ...next(), till, user, amount: money(amount) }),
+    voucher: (amount: number) =>
+      send({ name: "give-voucher", ...next(), user, batch, voucher: `v-${commands}`, atMost: money(amount) }),
+  };
+}
+
+test("an observer's coins and vouchers together are at most what the visitor inserted there", () => {
+  const { pay, coins, voucher } = createMachine();
+  assert.deepEqual([coins(100), voucher(100)], ["browser-needed", "browser-needed"]);
+  pay(user, 2_000, "cash");
+  assert.deepEqual([coins(1_500), voucher(600), voucher(500)], ["done", "browser-needed", "done"]);
+  assert.deepEqual([coins(100), voucher(100)], ["browser-needed", "browser-needed"]);
+});
+
+test("an observer reverts a bank card payment, unless it has given change for it", () => {
+  const { pay, voucher } = createMachine();
+  assert.deepEqual([pay(user, 2_000, "card").takeBack(), voucher(100)], ["done", "browser-needed"]);
+  const second = pay(user, 2_000, "card");
+  assert.deepEqual([voucher(100), second.takeBack()], ["done", "browser-needed"]);
+});
