@@ -195,6 +195,7 @@ async function startDocumentFeatures(
     cardReading,
     binding,
     visits,
+    deviceBoxes: engine.clustered,
     takesPhones: () => base.payments.payments.offers({}).length > 0,
     ledgerCaughtUp: () => ledger.keeper.caughtUp(),
   });

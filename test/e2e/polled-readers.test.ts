@@ -87,9 +87,9 @@ test("ACR122U, WAVE ID (in SDK mode) and TWN4 card readers are set up, and a car
   for (const { login } of holders) assert.equal((await fetchUser(box, login)).balance, 47_000);
 
   await pcscd.stop();
-  const sentence = "The reader hall/pcsc needs the service pcscd, which isn't running.";
+  const sentence = "Card reader (hall): the smart card service isn't running.";
   await until("the reason", async () =>
-    (await devicesOf(box)).find((device) => device.sentence === sentence),
+    (await devicesOf(box)).find((device) => device.sentence?.startsWith(sentence)),
   );
   for (const { card } of holders) assert.doesNotMatch(box.log(), new RegExp(card, "i"));
   assert.equal(await box.stop(), 0);

@@ -101,9 +101,9 @@ export const copiers = {
   "review.copied-without-right": "This person may not use this function. The copier couldn't refuse it.",
 
   "doctor.copier-alarm": "The counters of {name} went down or jumped.",
-  "doctor.copier-alarm.remedy": "Its copies aren't charged for now. Open it on the Copiers page.",
+  "doctor.copier-alarm.remedy": "Its copies aren't charged for now. Open it on the Devices page.",
   "doctor.copier-elsewhere": "People sign in at this box, but another box counts {name}.",
-  "doctor.copier-elsewhere.remedy": "On the Copiers page, choose the box its reader is plugged into.",
+  "doctor.copier-elsewhere.remedy": "On the Devices page, choose the box its reader is plugged into.",
   "doctor.copier-profile": "{name} has better counters than its profile reads.",
   "doctor.copier-profile.remedy": "Choose the profile {profile}, then make trial copies.",
   "admin.fix.copier": "See the copier",

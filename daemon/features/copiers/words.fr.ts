@@ -109,9 +109,10 @@ export const copiers: Translation<typeof english> = {
     "Cette personne n'a pas droit à cette fonction. Le copieur n'a pas pu la refuser.",
 
   "doctor.copier-alarm": "Les compteurs de {name} ont reculé ou sauté.",
-  "doctor.copier-alarm.remedy": "Ses copies ne sont plus débitées. Ouvrez-le sur la page Copieurs.",
+  "doctor.copier-alarm.remedy": "Ses copies ne sont plus débitées. Ouvrez-le sur la page Appareils.",
   "doctor.copier-elsewhere": "On se connecte sur ce boîtier, mais un autre compte {name}.",
-  "doctor.copier-elsewhere.remedy": "Sur la page Copieurs, choisissez le boîtier où son lecteur est branché.",
+  "doctor.copier-elsewhere.remedy":
+    "Sur la page Appareils, choisissez le boîtier où son lecteur est branché.",
   "doctor.copier-profile": "{name} a de meilleurs compteurs que ceux de son profil.",
   "doctor.copier-profile.remedy": "Choisissez le profil {profile}, puis faites les copies d'essai.",
   "admin.fix.copier": "Voir le copieur",

@@ -111,7 +111,7 @@ export async function checkBox(context: DiagnosisContext, language: Language): P
     () => checkUnclaimedScans(context),
     () => checkPresumedScans(context),
     () => checkCopiers(context),
-    () => checkDevices(status),
+    () => checkDevices(status, language),
     () => checkConsistency(status),
     () => checkClock(status),
     () => checkOtherClocks(context),

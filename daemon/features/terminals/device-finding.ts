@@ -2,26 +2,23 @@
 import { isPaymentFault } from "../../../devices/index.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";
-import type { PaymentKind } from "./routes/payment-options.ts";
+import { nameDevice } from "../../words/device-names.ts";
 import type { DeviceCondition } from "./terminal-access.ts";
 
-export const deviceFacts = ({ name, problem, state, debianPackage = "" }: DeviceCondition) => ({
-  name,
-  problem: problem ?? state,
-  package: debianPackage,
+export const deviceFacts = (device: DeviceCondition, language: Language) => ({
+  name: `${nameDevice(language, device)} (${device.name.split("/")[0]})`,
+  problem: device.problem ?? device.state,
+  package: device.debianPackage ?? "",
 });
 
-/** Describes a device's condition with the sentence that `quoin doctor` uses. */
-export const describeDeviceCondition = (device: DeviceCondition, language: Language): string =>
-  fill(language, `doctor.${deviceFindingCode(device)}` as Key, deviceFacts(device));
-
-/** Describes a payment device's fault and its remedy. The device is called by its kind. */
-export function describePaymentFault(device: DeviceCondition, kind: PaymentKind, language: Language): string {
+/** Describes a device's fault and its remedy, for the device's own record. */
+export function describeDeviceFault(device: DeviceCondition, language: Language): string {
   if (device.state === "absent")
     return fill(language, device.fault ? "payment-device.absent" : "payment-device.starting", {});
-  const facts = { ...deviceFacts(device), name: fill(language, `payment-device.kind.${kind}`, {}) };
   const key = `doctor.${deviceFindingCode(device)}`;
-  return [key, `${key}.remedy`].map((each) => fill(language, each as Key, facts)).join(" ");
+  return [key, `${key}.remedy`]
+    .map((each) => fill(language, each as Key, deviceFacts(device, language)))
+    .join(" ");
 }
 
 export function deviceFindingCode({ state, fault, debianPackage }: DeviceCondition): string {

@@ -11,16 +11,9 @@ import { mapInTurns } from "../../runtime/event-loop.ts";
 import { cardFormText } from "../../words/card-form.ts";
 import type { Language } from "../../words/index.ts";
 import { boxOrigin } from "../network/index.ts";
-import {
-  addRequestedDevice,
-  changeDevice,
-  removeReaderProfile,
-  setDeviceProfile,
-} from "./device-settings.ts";
-import { refuseUnknownTerminal, terminalExists } from "./find-terminal.ts";
+import { removeReaderProfile } from "./device-settings.ts";
+import { refuseUnknownTerminal } from "./find-terminal.ts";
 import { buildKioskView, listTerminalPrinters } from "./kiosk-view.ts";
-import { addPaymentDevice, changePaymentDevice, checkNobodyPays, tryCoin } from "./payment-set-up.ts";
-import { learnForms } from "./reader-learning.ts";
 import type { routes } from "./routes.ts";
 import type { KioskScreen } from "./routes/kiosk.ts";
 import type { ReaderProfileView } from "./routes/readers.ts";
@@ -29,6 +22,9 @@ import { addScreen, removeScreen } from "./screen-links.ts";
 import { streamScreen } from "./screen-stream.ts";
 import type { TerminalsContext } from "./service.ts";
 import type { Simulation } from "./simulation.ts";
+import { fetchReport, listPluggedInHere } from "./site/box-reports.ts";
+import { actOnDevice, findOtherBox } from "./site/device-acts.ts";
+import { listPlaces, listPluggedInEverywhere } from "./site/site-devices.ts";
 import { buildScreenView, buildTerminalView } from "./terminal-view.ts";
 import { readCopierTicket, readReceiptKey } from "./walk-up/links.ts";
 import { buildVisitReceipt } from "./walk-up/receipt.ts";
@@ -41,11 +37,10 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "POST /api/v1/terminals/{terminal}/coins": {
     // The box books the coin in its own name, so no command of the caller shows the money.
     measure: (_, { body }) => creditSize(body.amount),
-    handle: async (context, { params, body }) =>
-      (await context.terminals.insert(params.terminal, toCents(body.amount))) ?? { done: true },
+    handle: (context, call) => actOnDevice("insertCoin", context, call),
   },
 
-  "POST /api/v1/terminals/{terminal}/coin-trial": tryCoin,
+  "POST /api/v1/terminals/{terminal}/coin-trial": (context, call) => actOnDevice("tryCoin", context, call),
 
   "POST /api/v1/kiosk/coins": async (context, { terminal, body }) =>
     (await context.terminals.insert(terminal, toCents(body.amount))) ?? { done: true },
@@ -84,12 +79,16 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
       .map(({ id, createdAt }) => ({ id, createdAt })),
   }),
 
-  "POST /api/v1/terminals/{terminal}/screens": async (context, { params, by, browser }) => {
+  "POST /api/v1/terminals/{terminal}/screens": async (context, { params, query, by, browser, language }) => {
+    const other = findOtherBox(context, query.box);
+    if (isRefusal(other)) return other;
+    const report = other && (await fetchReport(context, other.id, language));
+    if (other && !report) return refuse("box-silent", { name: other.name });
     const token = await addScreen(context, params.terminal, by);
     if (isRefusal(token)) return token;
     // The token goes in the URL fragment, which browsers never send, so no log or proxy sees it.
     const origin = context.certificates.publicName === undefined ? browser.origin : undefined;
-    return { token, address: `${boxOrigin(context, origin)}/kiosk#${token}` };
+    return { token, address: `${report?.origin ?? boxOrigin(context, origin)}/kiosk#${token}` };
   },
 
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": (context, { params, by }) =>
@@ -145,13 +144,12 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "POST /api/v1/kiosk/card": async (context, { terminal, body }) =>
     (await context.terminals.card(terminal, body.number)) ?? { done: true },
 
-  // Reader profiles and the devices of terminals. Devices are stored in this box's `terminals` setting.
+  // Reader profiles and the devices of terminals. Devices are stored in their box's `terminals` setting.
 
-  "GET /api/v1/discovery/devices": async (context) => ({
-    devices: (await context.terminals.unused()).map(({ could, ...device }) => ({
-      ...device,
-      ...(could ? { could: [...could] } : {}),
-    })),
+  "GET /api/v1/devices": async (context, { language }) => ({ places: await listPlaces(context, language) }),
+
+  "GET /api/v1/discovery/devices": async (context, { query }) => ({
+    devices: await (query.allBoxes ? listPluggedInEverywhere : listPluggedInHere)(context),
     ...(context.simulation ? { simulated: true } : {}),
   }),
 
@@ -179,33 +177,23 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "DELETE /api/v1/reader-profiles/{profile}": (context, { params: { profile }, by }) =>
     removeReaderProfile(context, profile, by),
 
-  "POST /api/v1/terminals/{terminal}/forms": async (
-    context,
-    { params: { terminal }, body, signal, language },
-  ) => {
-    if (!terminalExists(context, terminal)) return refuseUnknownTerminal(terminal);
-    return learnForms(context, terminal, { number: body.number, signal, language });
+  "POST /api/v1/terminals/{terminal}/forms": (context, call) => actOnDevice("learn", context, call),
+
+  "POST /api/v1/terminals/{terminal}/devices": async (context, call) => {
+    const { params, query, body, by } = call;
+    const other = findOtherBox(context, query.box);
+    if (isRefusal(other)) return other;
+    const added = await actOnDevice("add", context, call);
+    if (!isRefusal(added) && (body.kind || body.options))
+      await context.paymentDevices.addTill(params.terminal, context.accounting, by, other?.id);
+    return added;
   },
 
-  "POST /api/v1/terminals/{terminal}/devices": (context, { params, body, by, language }) =>
-    body.kind || body.options
-      ? addPaymentDevice(context, { ...params, by: by.name, language }, body, by)
-      : addRequestedDevice(context, { ...params, by: by.name, language }, body),
+  "PATCH /api/v1/terminals/{terminal}/devices/{device}": (context, call) =>
+    actOnDevice("change", context, call),
 
-  "PATCH /api/v1/terminals/{terminal}/devices/{device}": (
-    context,
-    { params, body: { profile, ...changes }, by, language },
-  ) => {
-    const request = { ...params, by: by.name, language };
-    const hasChanges = Object.keys(changes).length > 0;
-    if (hasChanges === (profile !== undefined)) return refuse("bad-input", { field: "profile" });
-    return profile === undefined
-      ? changePaymentDevice(context, request, changes)
-      : setDeviceProfile(context, request, profile);
-  },
-
-  "DELETE /api/v1/terminals/{terminal}/devices/{device}": (context, { params, by, language }) =>
-    checkNobodyPays(context, params) ?? changeDevice(context, { ...params, by: by.name, language }, () => []),
+  "DELETE /api/v1/terminals/{terminal}/devices/{device}": (context, call) =>
+    actOnDevice("remove", context, call),
 
   // The demo controls below a kiosk's screen. They are all refused unless simulated devices are enabled.
 

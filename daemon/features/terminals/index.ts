@@ -16,6 +16,8 @@ import { BoxDevices } from "./devices.ts";
 import { RunningTerminals } from "./running-terminals.ts";
 import type { TerminalsService } from "./service.ts";
 import { createSimulation } from "./simulation.ts";
+import { serveReports } from "./site/box-reports.ts";
+import { serveDeviceActs } from "./site/device-acts.ts";
 import { createTerminalService } from "./terminal-backend.ts";
 import type { WalkUpParts } from "./walk-up/walk-up-point.ts";
 import { WalkUpPoints } from "./walk-up/walk-up-points.ts";
@@ -29,7 +31,7 @@ export type { TerminalsService } from "./service.ts";
 export type { DeviceCondition } from "./terminal-access.ts";
 
 interface TerminalsNeeds
-  extends Pick<TerminalsService, "certificates" | "addresses" | "printers">,
+  extends Pick<TerminalsService, "certificates" | "addresses" | "printers" | "deviceBoxes">,
     Pick<WalkUpParts, "walkUpVisits" | "visits" | "takesPhones" | "ledgerCaughtUp"> {
   readonly printing: Printing;
   readonly signIn: SignIn;
@@ -90,7 +92,8 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     await devices.renew();
   });
   const { simulated } = printing;
-  return {
+  const started: StartedTerminals = {
+    deviceBoxes: needs.deviceBoxes,
     certificates: needs.certificates,
     addresses: needs.addresses,
     printers: needs.printers,
@@ -104,4 +107,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     identify: (queue) => running.identify(queue),
     stay: (terminal) => running.handle(terminal)?.stay(),
   };
+  serveReports({ ...core, ...started });
+  serveDeviceActs({ ...core, ...started });
+  return started;
 }

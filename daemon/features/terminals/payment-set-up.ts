@@ -1,11 +1,10 @@
 // Adds, changes and tries the payment devices of a terminal.
-import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
 import type { TerminalName } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
 import { isRefusal, notFound, type Refusal, refuse, refuseAsShared } from "../../domain/refusal.ts";
 import { refuseFields } from "../../http/error-responses.ts";
-import type { Handler } from "../../http/handler.ts";
+import type { Call, Reply } from "../../http/handler.ts";
 import { formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import {
@@ -32,7 +31,6 @@ export async function addPaymentDevice(
   context: TerminalsContext,
   request: DeviceChange,
   { kind: asked, options, ...device }: NewDevice,
-  by: Actor,
 ): Promise<Outcome> {
   const { terminal, language } = request;
   const driver = device.driver ?? (asked ? driverOfKind[asked] : "");
@@ -62,9 +60,7 @@ export async function addPaymentDevice(
     options: mergeOptions({ ...line }, options),
   };
   // The survey takes seconds, in which somebody else may have added a device.
-  const added = checkKindIsFree() ?? (await addTerminalDevice(context, request, setting));
-  if (!isRefusal(added)) await context.paymentDevices.addTill(terminal, context.accounting, by);
-  return added;
+  return checkKindIsFree() ?? addTerminalDevice(context, request, setting);
 }
 
 /** Changes the options that are named, and keeps the others. The device is then opened anew. */
@@ -100,10 +96,12 @@ export function checkNobodyPays(
   return isWorking ? (checkOwnTerminal(context, terminal) ?? checkIdle(context, terminal)) : undefined;
 }
 
-export const tryCoin: Handler<
-  (typeof coinRoutes)["POST /api/v1/terminals/{terminal}/coin-trial"],
-  TerminalsContext
-> = async (context, { params: { terminal }, me, signal, language }) => {
+type TrialRoute = (typeof coinRoutes)["POST /api/v1/terminals/{terminal}/coin-trial"];
+
+export async function tryCoin(
+  context: TerminalsContext,
+  { params: { terminal }, me, signal, language }: Omit<Call<TrialRoute>, "browser">,
+): Promise<Reply<TrialRoute> | Refusal> {
   const trial =
     checkTerminal(context, terminal) ??
     checkIdle(context, terminal) ??
@@ -119,7 +117,7 @@ export const tryCoin: Handler<
   else if (returned < inserted)
     sentences.push(say(language, me ? "payment-device.trial.credit" : "payment-device.trial.kept", { rest }));
   return { ...trial, sentence: sentences.join(" ") };
-};
+}
 
 const checkTerminal = (context: TerminalsContext, terminal: TerminalName): Refusal | undefined =>
   terminalExists(context, terminal) ? checkOwnTerminal(context, terminal) : refuseUnknownTerminal(terminal);

@@ -3,6 +3,7 @@ import { coinRoutes } from "./routes/coins.ts";
 import { kioskRoutes } from "./routes/kiosk.ts";
 import { readerRoutes } from "./routes/readers.ts";
 import { simulationRoutes } from "./routes/simulation.ts";
+import { siteDeviceRoutes } from "./routes/site-devices.ts";
 import { terminalRoutes } from "./routes/terminals.ts";
 import { walkUpRoutes } from "./routes/walk-up.ts";
 
@@ -11,6 +12,7 @@ export const routes = {
   ...kioskRoutes,
   ...readerRoutes,
   ...simulationRoutes,
+  ...siteDeviceRoutes,
   ...terminalRoutes,
   ...walkUpRoutes,
 };

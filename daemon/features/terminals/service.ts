@@ -1,5 +1,6 @@
 // The dependencies that the terminals feature's API handlers need in addition to `Core`.
 
+import type { ClusterAccess } from "../../boxes/engine.ts";
 import type { Core } from "../../core.ts";
 import type { CopiersService } from "../copiers/index.ts";
 import type { NetworkService } from "../network/index.ts";
@@ -14,6 +15,8 @@ export interface TerminalsService
     Pick<PrintersService, "printers">,
     Pick<CopiersService, "copiers"> {
   readonly terminals: Terminals;
+  /** The way to the devices of the other boxes. Absent at a box that works alone. */
+  readonly deviceBoxes?: Pick<ClusterAccess, "peers" | "voters" | "neighbours"> | undefined;
   readonly walkUps: Pick<WalkUpPoints, "at">;
   /** Absent unless the settings enable simulated devices. */
   readonly simulation?: Simulation;

@@ -6,7 +6,7 @@ import type { Terminal } from "../../domain/printers/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import { markIfShared } from "../../http/operator-scope.ts";
 import type { Language } from "../../words/index.ts";
-import { describeDeviceCondition, describePaymentFault } from "./device-finding.ts";
+import { describeDeviceFault } from "./device-finding.ts";
 import { refuseUnknownTerminal } from "./find-terminal.ts";
 import { listPaymentSettings } from "./payment-settings.ts";
 import type { PaymentDeviceView } from "./routes/payment-options.ts";
@@ -23,22 +23,26 @@ export const buildTerminalView = (
   version,
   ...markIfShared(context, { kind: "terminal", name }),
   screens: context.accounting.query({ name: "screens", terminal: name }).length,
-  devices: context.terminals.devices(name).map((device) => {
-    const { kind, state, changedAt, heardAt, droppedAt, droppedAs, profile } = device;
-    const payment = buildPaymentView(context, name, device.name);
-    const describe = (): string =>
-      payment
-        ? describePaymentFault(device, payment.kind, language)
-        : describeDeviceCondition(device, language);
-    const sentence = state === "ready" ? undefined : describe();
+  devices: listDeviceViews(context, name, language),
+});
+
+/** Lists the devices that a terminal has at this box. */
+export const listDeviceViews = (
+  context: TerminalsContext,
+  terminal: TerminalName,
+  language: Language,
+): TerminalView["devices"] =>
+  context.terminals.devices(terminal).map((device) => {
+    const { name, kind, state, problem: detail, changedAt, heardAt, droppedAt, droppedAs, profile } = device;
+    const payment = buildPaymentView(context, terminal, name);
+    const sentence = state === "ready" ? undefined : describeDeviceFault(device, language);
     return {
-      name: device.name,
+      name,
       kind,
       state,
-      ...defined({ sentence, profile, payment, changedAt, heardAt, droppedAt, droppedAs }),
+      ...defined({ sentence, detail, profile, payment, changedAt, heardAt, droppedAt, droppedAs }),
     };
-  }),
-});
+  });
 
 function buildPaymentView(
   context: TerminalsContext,

@@ -118,6 +118,7 @@ export const labels = {
   "device.reader": "card reader",
   "device.keypad": "keypad",
   "device.display": "display",
+  "device.other": "device",
   "device.ready": "ready",
   "device.absent": "not plugged in",
   "device.failed": "doesn't work",

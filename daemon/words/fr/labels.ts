@@ -121,6 +121,7 @@ export const labels: Translation<typeof english> = {
   "device.reader": "lecteur de cartes",
   "device.keypad": "clavier",
   "device.display": "afficheur",
+  "device.other": "appareil",
   "device.ready": "prêt",
   "device.absent": "non branché",
   "device.failed": "ne marche pas",

@@ -296,6 +296,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "GET /api/v1/copiers/{copier}/codes": "mlots",
   "POST /api/v1/copiers/{copier}/codes": "mlnts",
   "POST /api/v1/kiosk/copies": "k",
+  "GET /api/v1/devices": "mlonts",
   "GET /api/v1/terminals": "mlonts",
   "PUT /api/v1/terminals/{terminal}": "mlnts",
   "DELETE /api/v1/terminals/{terminal}": "mlnts",

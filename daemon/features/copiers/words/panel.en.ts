@@ -6,7 +6,7 @@ export const panel = {
   "refused.panel-no-sign-in": "Nobody signed in on the panel. Check the copier's LDAP settings.",
   "refused.panel-trial-first": "Test a sign-in first.",
   "doctor.copier-panel": "Nobody can sign in on the panel of {name}.",
-  "doctor.copier-panel.remedy": "Its LDAP port isn't open. See the copier on the Copiers page.",
+  "doctor.copier-panel.remedy": "Its LDAP port isn't open. See the copier on the Devices page.",
   "panel.title": "Sign-in on its panel",
   "panel.hint": "People sign in on the copier itself. Its terminal then no longer opens it.",
   "panel.on": "Turn on sign-in",

@@ -10,7 +10,7 @@ export const panel: Translation<typeof english> = {
     "Personne ne s'est connecté sur l'écran. Vérifiez les réglages LDAP du copieur.",
   "refused.panel-trial-first": "Testez d'abord une connexion.",
   "doctor.copier-panel": "Personne ne peut se connecter sur l'écran de {name}.",
-  "doctor.copier-panel.remedy": "Son port LDAP n'est pas ouvert. Voyez le copieur sur la page Copieurs.",
+  "doctor.copier-panel.remedy": "Son port LDAP n'est pas ouvert. Voyez le copieur sur la page Appareils.",
   "panel.title": "Connexion sur son écran",
   "panel.hint": "Chacun se connecte sur le copieur même. Son terminal ne l'ouvre alors plus.",
   "panel.on": "Activer la connexion",

@@ -253,7 +253,7 @@ export async function checkUnexplainedPages(
   ];
 }
 
-export function* checkDevices(status: BoxStatus): Iterable<FindingFacts> {
+export function* checkDevices(status: BoxStatus, language: Language): Iterable<FindingFacts> {
   for (const device of status.devices) {
     if (device.state === "ready") continue;
     const command =
@@ -262,7 +262,7 @@ export function* checkDevices(status: BoxStatus): Iterable<FindingFacts> {
       level: "needs",
       code: deviceFindingCode(device),
       subject: device.name,
-      facts: deviceFacts(device),
+      facts: deviceFacts(device, language),
       ...command,
     };
   }

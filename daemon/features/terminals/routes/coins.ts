@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { amount, done, moneyOut, terminalName } from "../../../http/schemas/shapes.ts";
+import { deviceBoxQuery } from "./terminals.ts";
 
 const coin = z.strictObject({ amount });
 
@@ -18,6 +19,7 @@ export const coinRoutes = defineRoutes("screen", {
     approval: "when-large",
     repeat: "runs-again",
     params: z.object({ terminal: terminalName }),
+    query: deviceBoxQuery,
     body: coin,
     answer: done,
   },
@@ -31,6 +33,7 @@ export const coinRoutes = defineRoutes("screen", {
     permission: "equipment.change",
     ...usualSafeguards,
     params: z.object({ terminal: terminalName }),
+    query: deviceBoxQuery,
     answer: z.object({
       inserted: moneyOut,
       returned: moneyOut,

@@ -4,6 +4,7 @@ import { z } from "zod";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { cardNumber, done, jobSecret, terminalName, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import type { Screen } from "../../../terminals/screen.ts";
+import { deviceBoxQuery } from "./terminals.ts";
 
 const terminal = z.object({ terminal: terminalName });
 const screenId = z.string().min(8).max(128);
@@ -86,6 +87,7 @@ export const kioskRoutes = defineRoutes("screen", {
     permission: "equipment.change",
     ...usualSafeguards,
     params: terminal,
+    query: deviceBoxQuery,
     answer: z.object({ address: z.string(), token: z.string() }),
   },
   "DELETE /api/v1/terminals/{terminal}/screens/{screen}": {

@@ -2,8 +2,9 @@
 import { z } from "zod";
 
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { cardNumber, profileName, terminalName } from "../../../http/schemas/shapes.ts";
+import { cardNumber, profileName, queryBoolean, terminalName } from "../../../http/schemas/shapes.ts";
 import { paymentKind, paymentOptions } from "./payment-options.ts";
+import { deviceBoxQuery } from "./terminals.ts";
 
 const done = z.object({ done: z.literal(true) });
 
@@ -48,7 +49,7 @@ const address = z
 const deviceKind = z.enum(["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"]);
 
 /** A plugged-in device, identified by its USB ids and, if it has one, its serial number. */
-const pluggedInDevice = z
+export const pluggedInDevice = z
   .object({
     driver: z.string().min(1).max(64),
     kind: deviceKind,
@@ -66,18 +67,21 @@ const pluggedInDevice = z
     known: z.literal(true).exactOptional(),
     /** For an unrecognised device, the drivers that might fit it. */
     could: z.array(z.object({ driver: z.string(), kind: deviceKind })).exactOptional(),
+    /** With `allBoxes`, the box that it is plugged into. */
+    box: z.string().exactOptional(),
   })
   .meta({ id: "PluggedIn" });
 
 export const readerRoutes = defineRoutes("terminals", {
   "GET /api/v1/discovery/devices": {
     summary: {
-      en: "Plugged-in devices that are not configured yet",
-      fr: "Les appareils branchés qui ne sont pas encore configurés",
+      en: "Plugged-in devices that are not configured yet. `allBoxes`: at the other boxes too",
+      fr: "Les appareils branchés qui ne sont pas encore configurés. `allBoxes` : aussi sur les autres boîtiers",
     },
     subject: "printers",
     who: "operator",
     permission: "printers.change",
+    query: z.strictObject({ allBoxes: queryBoolean.exactOptional() }),
     answer: z.object({
       devices: z.array(pluggedInDevice),
       simulated: z
@@ -124,6 +128,7 @@ export const readerRoutes = defineRoutes("terminals", {
     permission: "queues.change",
     ...usualSafeguards,
     params: terminal,
+    query: deviceBoxQuery,
     body: z.strictObject({ number: cardNumber.exactOptional() }),
     answer: z.object({ read: z.int(), forms: z.array(describedForm), sentence: z.string() }),
   },
@@ -136,6 +141,7 @@ export const readerRoutes = defineRoutes("terminals", {
     permission: "equipment.change",
     ...usualSafeguards,
     params: terminal,
+    query: deviceBoxQuery,
     body: z.strictObject({
       ...pluggedInDevice
         .pick({ driver: true, vendorId: true, productId: true, serialNumber: true, port: true })
@@ -152,7 +158,9 @@ export const readerRoutes = defineRoutes("terminals", {
       address: address.exactOptional(),
       profile: profileName.exactOptional(),
     }),
-    answer: done,
+    answer: done.extend({
+      name: z.string().meta(note("the new device's name", "le nom du nouvel appareil")),
+    }),
   },
   "PATCH /api/v1/terminals/{terminal}/devices/{device}": {
     summary: {
@@ -163,6 +171,7 @@ export const readerRoutes = defineRoutes("terminals", {
     permission: "equipment.change",
     ...usualSafeguards,
     params: device,
+    query: deviceBoxQuery,
     body: z.strictObject({
       profile: profileName.nullable().exactOptional(),
       address: address.exactOptional(),
@@ -176,6 +185,7 @@ export const readerRoutes = defineRoutes("terminals", {
     permission: "equipment.change",
     ...usualSafeguards,
     params: device,
+    query: deviceBoxQuery,
     answer: done,
   },
 });

@@ -1,6 +1,6 @@
 // Routes that set up terminals, show their screens, and send them simulated cards and keys.
 import { z } from "zod";
-import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
+import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import {
   cardNumber,
   done,
@@ -16,16 +16,31 @@ const maxTerminalPrinters = 16;
 
 const terminal = z.object({ terminal: terminalName });
 
+export const deviceBoxQuery = z.strictObject({
+  box: z
+    .string()
+    .max(100)
+    .exactOptional()
+    .meta(
+      note(
+        "the id of the device's box, if it is another",
+        "l'identifiant du boîtier de l'appareil, si c'est un autre",
+      ),
+    ),
+});
+
 /**
  * A terminal's card reader, keypad or payment device. The timestamps of its activity cover only the period
  * since the box started. No field reveals which card was read or which keypad key was pressed.
  */
-const terminalDevice = z.object({
+export const terminalDevice = z.object({
   name: z.string(),
   kind: z.string(),
   state: z.enum(["ready", "absent", "failed"]),
   /** A sentence that describes the device's fault, in the caller's language. */
   sentence: z.string().exactOptional(),
+  /** The path or the system's message behind the fault. */
+  detail: z.string().exactOptional(),
   /** The reader profile that the device uses. */
   profile: z.string().exactOptional(),
   payment: paymentDeviceView.exactOptional(),

@@ -71,27 +71,27 @@ export const readers = {
   "refused.card-no-number": "This card has no number to read. Use your contactless card.",
   "admin.terminal.device.dropped.random-number": "Last phone or card with a random number: {at}",
   "admin.terminal.device.dropped.no-number": "Last card without a serial number: {at}",
-  "doctor.device-pcscd-stopped": "The reader {name} needs the service pcscd, which isn't running.",
+  "doctor.device-pcscd-stopped": "{name}: the smart card service isn't running.",
   "doctor.device-pcscd-stopped.remedy":
     "apt install pcscd libccid, then systemctl enable --now pcscd.socket.",
-  "doctor.device-pcscd-refuses": "The service pcscd denies the box access to {name}.",
+  "doctor.device-pcscd-refuses": "{name}: the smart card service denies access.",
   "doctor.device-pcscd-refuses.remedy":
     "Allow the box's user in polkit. See the manual, Readers and keypads.",
-  "doctor.device-reader-seized": "The kernel module {problem} has taken the reader {name}.",
+  "doctor.device-reader-seized": "{name}: the operating system has taken this reader.",
   "doctor.device-reader-seized.remedy":
     "Run modprobe -r {problem} and blacklist it, then plug the reader in again.",
-  "doctor.device-reader-unserved": "The reader {name} is plugged in, but pcscd doesn't list it.",
+  "doctor.device-reader-unserved": "{name}: the reader is plugged in, but not recognised.",
   "doctor.device-reader-unserved.remedy":
     "Plug it in again. Otherwise install libccid or its maker's driver.",
-  "doctor.device-reader-busy": "Another program is using the reader {name}.",
+  "doctor.device-reader-busy": "{name}: another program is using it.",
   "doctor.device-reader-busy.remedy": "Stop that program.",
-  "doctor.device-reader-contacts-only": "The reader {name} can't read contactless cards.",
+  "doctor.device-reader-contacts-only": "{name}: it can't read contactless cards.",
   "doctor.device-reader-contacts-only.remedy": "Replace it with a contactless reader.",
-  "doctor.device-reader-silent": "The reader {name} isn't responding ({problem}).",
+  "doctor.device-reader-silent": "{name}: no response.",
   "doctor.device-reader-silent.remedy": "Unplug it, then plug it in again.",
-  "doctor.device-reader-mode": "The reader {name} isn't responding in the Simple Protocol.",
+  "doctor.device-reader-mode": "{name}: the reader is in the wrong mode.",
   "doctor.device-reader-mode.remedy":
     "Check its cable and speed. Set its firmware to text mode without checksum.",
-  "doctor.device-reader-no-cards": "The reader {name} has no card type enabled.",
+  "doctor.device-reader-no-cards": "{name}: no card type is enabled.",
   "doctor.device-reader-no-cards.remedy": "Enable your card type with its maker's tool.",
 } as const;

@@ -79,27 +79,27 @@ export const readers: Translation<typeof english> = {
   "refused.card-no-number": "Cette carte n'a pas de numéro lisible. Utilisez votre carte sans contact.",
   "admin.terminal.device.dropped.random-number": "Dernier téléphone ou carte à numéro aléatoire : {at}",
   "admin.terminal.device.dropped.no-number": "Dernière carte sans numéro de série : {at}",
-  "doctor.device-pcscd-stopped": "Le lecteur {name} a besoin du service pcscd, qui est arrêté.",
+  "doctor.device-pcscd-stopped": "{name} : le service des cartes à puce est arrêté.",
   "doctor.device-pcscd-stopped.remedy":
     "apt install pcscd libccid, puis systemctl enable --now pcscd.socket.",
-  "doctor.device-pcscd-refuses": "Le service pcscd refuse au boîtier l'accès à {name}.",
+  "doctor.device-pcscd-refuses": "{name} : le service des cartes à puce refuse l'accès.",
   "doctor.device-pcscd-refuses.remedy":
     "Autorisez l'utilisateur du boîtier dans polkit. Voir le manuel, Lecteurs et claviers.",
-  "doctor.device-reader-seized": "Le module {problem} du noyau occupe le lecteur {name}.",
+  "doctor.device-reader-seized": "{name} : le système occupe ce lecteur.",
   "doctor.device-reader-seized.remedy":
     "Lancez modprobe -r {problem}, interdisez ce module, puis rebranchez le lecteur.",
-  "doctor.device-reader-unserved": "Le lecteur {name} est branché, mais pcscd ne le voit pas.",
+  "doctor.device-reader-unserved": "{name} : le lecteur est branché, mais pas reconnu.",
   "doctor.device-reader-unserved.remedy":
     "Rebranchez-le. Sinon, installez libccid ou le pilote du fabricant.",
-  "doctor.device-reader-busy": "Un autre programme utilise le lecteur {name}.",
+  "doctor.device-reader-busy": "{name} : un autre programme l'utilise.",
   "doctor.device-reader-busy.remedy": "Arrêtez ce programme.",
-  "doctor.device-reader-contacts-only": "Le lecteur {name} ne lit pas les cartes sans contact.",
+  "doctor.device-reader-contacts-only": "{name} : il ne lit pas les cartes sans contact.",
   "doctor.device-reader-contacts-only.remedy": "Remplacez-le par un lecteur sans contact.",
-  "doctor.device-reader-silent": "Le lecteur {name} ne répond pas ({problem}).",
+  "doctor.device-reader-silent": "{name} : aucune réponse.",
   "doctor.device-reader-silent.remedy": "Débranchez-le, puis rebranchez-le.",
-  "doctor.device-reader-mode": "Le lecteur {name} ne répond pas au Simple Protocol.",
+  "doctor.device-reader-mode": "{name} : le lecteur n'est pas dans le bon mode.",
   "doctor.device-reader-mode.remedy":
     "Vérifiez le câble et la vitesse. Réglez son micrologiciel en mode texte, sans somme de contrôle.",
-  "doctor.device-reader-no-cards": "Aucun type de carte n'est activé sur le lecteur {name}.",
+  "doctor.device-reader-no-cards": "{name} : aucun type de carte n'est activé.",
   "doctor.device-reader-no-cards.remedy": "Activez votre type de carte avec l'outil du fabricant.",
 };

@@ -150,8 +150,9 @@ export class PaymentDevices {
     terminal: TerminalName,
     accounting: PaymentDevicesParts["accounting"],
     by: Actor,
+    box = this.#parts.box,
   ): Promise<void> {
-    await ensureTill({ ...this.#parts, accounting }, terminal, by);
+    await ensureTill({ ...this.#parts, accounting, box }, terminal, by);
   }
 
   async #mayTakeMoney(terminal: TerminalName): Promise<boolean> {

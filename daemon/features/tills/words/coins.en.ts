@@ -30,7 +30,7 @@ export const coins = {
   "coins.unclaimed.cashless": "Card payment or sale cut off: compare with the device's report",
   "doctor.coins-unclaimed": "{name}: money without an owner.",
   "doctor.coins-unclaimed.remedy": "See the page Cash desk. It stays listed until the machine is counted.",
-  "doctor.device-cctalk-silent": "{name}: no answer from ccTalk address {problem}.",
+  "doctor.device-cctalk-silent": "{name}: no response at address {problem}.",
   "doctor.device-cctalk-silent.remedy":
     "Check its power, address and PIN. Switch off a bill validator's encryption.",
   "doctor.device-cctalk-busy": "{name}: the device at address {problem} stays busy.",
@@ -92,7 +92,7 @@ export const coins = {
   "admin.plugged-in.vending": "A vending machine is plugged in: {name}.",
   "admin.plugged-in.seems.vending": "This seems to be a vending machine: {name}.",
   "device.cash": "coin acceptor",
-  "device.card-terminal": "card terminal",
+  "device.card-terminal": "bank card terminal",
   "device.vending": "vending machine",
   "till.act.unclaimed": "Money without an owner",
   "refused.card-not-paid": "The card did not pay. Try again, or use another one.",

@@ -35,7 +35,7 @@ export const coins: Translation<typeof english> = {
     "Paiement par carte ou vente interrompu : comparez avec le relevé de l'appareil",
   "doctor.coins-unclaimed": "{name} : de l'argent sans propriétaire.",
   "doctor.coins-unclaimed.remedy": "Voyez la page Caisse. Il y figure jusqu'au comptage de l'appareil.",
-  "doctor.device-cctalk-silent": "{name} : aucune réponse à l'adresse ccTalk {problem}.",
+  "doctor.device-cctalk-silent": "{name} : aucune réponse à l'adresse {problem}.",
   "doctor.device-cctalk-silent.remedy":
     "Vérifiez l'alimentation, l'adresse et le PIN. Désactivez le chiffrement du lecteur de billets.",
   "doctor.device-cctalk-busy": "{name} : l'appareil à l'adresse {problem} reste occupé.",
@@ -104,7 +104,7 @@ export const coins: Translation<typeof english> = {
   "admin.plugged-in.vending": "Un distributeur automatique est branché : {name}.",
   "admin.plugged-in.seems.vending": "On dirait un distributeur automatique : {name}.",
   "device.cash": "monnayeur",
-  "device.card-terminal": "terminal de carte",
+  "device.card-terminal": "terminal bancaire",
   "device.vending": "distributeur automatique",
   "till.act.unclaimed": "Argent sans propriétaire",
   "refused.card-not-paid": "La carte n'a pas payé. Réessayez, ou prenez-en une autre.",
