@@ -1,7 +1,10 @@
 // Tests the console's map: its tabs for each kind of place, the search for them, and the addresses of releases.
 import assert from "node:assert/strict";
+import { globSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { placeKinds, placePresets, type TabTopic } from "../../daemon/domain/boxes/place-kind.ts";
+import { catalogues } from "../../daemon/words/catalogues.ts";
 import { say } from "../../daemon/words/index.ts";
 import { loadConsoleModule, loadConsolePages } from "./console-pages.ts";
 
@@ -73,4 +76,27 @@ test("the search finds each tab by its name, and answers to the name of each for
     formerTabs.filter((name) => find(name, "fr").length === 0),
     [],
   );
+});
+
+/** These texts give the way through the settings of a phone or a computer. */
+const otherMenus = /^(trust|adding)\./;
+
+test("each way through the menu that a text or the manual gives leads to a tab of that head", async () => {
+  const { heads } = await loadConsolePages();
+  const wrong = (["fr", "en"] as const).flatMap((language) => {
+    const chapters = globSync(join(import.meta.dirname, "../../webui/help", language, "*.md"));
+    const texts = [
+      ...chapters.map((file) => readFileSync(file, "utf8").replaceAll("**", "")),
+      ...Object.entries(catalogues[language]).map(([key, text]) =>
+        otherMenus.test(key) ? "" : JSON.stringify(text),
+      ),
+    ].join("\n");
+    return heads.flatMap(({ key, tabs }) => {
+      // The segments of the first tab are in view as soon as the head is open.
+      const segments = tabs[0]?.segments.map(({ title, label = title }) => label) ?? [];
+      const names = [...tabs.map((tab) => tab.key), ...segments].map((name) => say(language, name));
+      return texts.match(new RegExp(`${say(language, key)} [›→] (?!${names.join("|")}).{0,30}`, "g")) ?? [];
+    });
+  });
+  assert.deepEqual(wrong, []);
 });

@@ -4,10 +4,17 @@ import { join } from "node:path";
 import type { TabTopic } from "../../daemon/domain/boxes/place-kind.ts";
 import type { Key } from "../../daemon/words/index.ts";
 
+type MenuName = Extract<Key, `menu.${string}`>;
+
 interface Tab {
-  readonly key: Extract<Key, `menu.${string}`>;
+  readonly key: MenuName;
   readonly topic?: TabTopic;
-  readonly segments: readonly { readonly at: string; readonly service?: string }[];
+  readonly segments: readonly {
+    readonly at: string;
+    readonly service?: string;
+    readonly title: MenuName;
+    readonly label?: MenuName;
+  }[];
 }
 
 /**
@@ -17,6 +24,7 @@ interface Tab {
 interface ConsolePages {
   readonly pages: readonly { readonly at: string; readonly help: string; readonly title: string }[];
   readonly records: ConsolePages["pages"];
+  readonly heads: readonly { readonly key: MenuName; readonly tabs: readonly Tab[] }[];
   readonly tabs: readonly Tab[];
   /** The pages as the search gets them. */
   readonly namedPages: readonly object[];
@@ -49,11 +57,12 @@ async function compileConsolePages(): Promise<ConsolePages> {
   const module = await loadConsoleModule<
     Pick<ConsolePages, "findHelp" | "findFix"> &
       Record<"consolePages" | "recordPages", ConsolePages["pages"]> & {
-        filterMenu(may: () => boolean): Pick<ConsolePages, "tabs">[];
+        filterMenu(may: () => boolean): ConsolePages["heads"];
         listNamedPages(may: () => boolean): object[];
       }
   >("pages.tsx");
   const { consolePages: pages, recordPages: records, findHelp, findFix } = module;
-  const tabs = module.filterMenu(() => true).flatMap((head) => head.tabs);
-  return { pages, records, tabs, namedPages: module.listNamedPages(() => true), findHelp, findFix };
+  const heads = module.filterMenu(() => true);
+  const tabs = heads.flatMap((head) => head.tabs);
+  return { pages, records, heads, tabs, namedPages: module.listNamedPages(() => true), findHelp, findFix };
 }
