@@ -148,6 +148,7 @@ export function createLedgerReader({
     lateMovements: (...args) => reporting.query("lateMovements", ...args),
     meterPeriods: (...args) => reporting.query("meterPeriods", ...args),
     meterReadings: (...args) => reading.query("meterReadings", ...args),
+    paymentSums: shareConcurrentCalls((query) => reporting.query("paymentSums", query)),
     ruleTrial: (...args) => reporting.query("ruleTrial", ...args),
     suspense: (held) => reading.query("suspense", held),
     takings: (...args) => reading.query("takings", ...args),

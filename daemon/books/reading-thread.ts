@@ -19,6 +19,7 @@ import { computePeriodSums, listBudgetLines } from "./cost-queries.ts";
 import { readJournalYear } from "./journal-year.ts";
 import { BooksFile } from "./ledger-database.ts";
 import { listMeterReadings, sumMeterPeriods } from "./meter-readings.ts";
+import { sumPayments } from "./payment-sums.ts";
 import { listPrintedPaper, sumTakings } from "./period-totals.ts";
 import { countUnsaltedRows, findFormerPerson, listPersonRows } from "./person-rows.ts";
 import { findArchiveSpan, findEndedJobs, sumUserUsage } from "./queries.ts";
@@ -63,6 +64,7 @@ const queries = {
   lateMovements: sumLateTransactions,
   meterPeriods: sumMeterPeriods,
   meterReadings: listMeterReadings,
+  paymentSums: sumPayments,
   periodSums,
   personRows: listPersonRows,
   printed: listPrintedPaper,

@@ -234,14 +234,14 @@ export function sumJobs(
 export const hasNonZeroSum = (line: ReportSums): boolean => sumFields.some((field) => line[field] !== 0);
 
 /** Bound parameters for a query that is limited to some users or departments. */
-const toScopeParameters = ({ users, departments }: Pick<SumsQuery, "users" | "departments">) =>
+export const toScopeParameters = ({ users, departments }: Pick<SumsQuery, "users" | "departments">) =>
   users ? { users: JSON.stringify(users), departments: JSON.stringify(departments ?? []) } : {};
 
 /**
  * SQL condition: the row belongs to one of `:users` or `:departments`. The arguments are the columns to
  * compare.
  */
-const buildScopeSql = (userColumn: string, departmentColumn: string): string =>
+export const buildScopeSql = (userColumn: string, departmentColumn: string): string =>
   `(${userColumn} IN (SELECT value FROM json_each(:users)) OR ${departmentColumn} IN (SELECT value FROM json_each(:departments)))`;
 
 function buildFilter({ only = {}, users, departments }: ReportFilter) {

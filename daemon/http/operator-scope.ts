@@ -195,6 +195,7 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
         .flatMap(({ owner }): string[] => (scope.own.hasBudget(owner) ? [budgetAccount(owner)] : []));
       return (await books.budgetSpending(period)).filter(({ key }) => visible.includes(key));
     },
+    paymentSums: (query) => books.paymentSums({ ...query, ...reportScope() }),
     transactions: (query) => books.transactions({ ...query, ...reportScope() }),
     changes: async (query) => {
       const people = await mapInTurns(users(), (id) => {

@@ -263,6 +263,8 @@ export const sizeChangesFrom = 4;
 export const costMailsFrom = 3;
 /** Meter readings can be mailed, also those of one printer. */
 export const meterMailsFrom = 3;
+/** The report of takings can be mailed. */
+export const takingsMailsFrom = 4;
 
 /**
  * A box's record says that it was declared dead and when it returned, and a token brings back a box that was

@@ -61,6 +61,7 @@ export interface PeopleQuery {
   readonly guests?: boolean;
   /** Only people with several activities who are not asked which one pays. */
   readonly activityUnasked?: boolean;
+  readonly withoutGuests?: boolean;
   /** Only people of this site, group, department or activity. */
   readonly unit?: UnitName;
   /** Restricts the list to the people that an operator may see; unrestricted if absent. */
@@ -70,7 +71,7 @@ export interface PeopleQuery {
   readonly limit: number;
 }
 
-export type PeopleSearch = Pick<PeopleQuery, "words" | "guests" | "activityUnasked" | "unit" | "within">;
+export type PeopleSearch = Pick<PeopleQuery, "words" | "guests" | "withoutGuests" | "activityUnasked" | "unit" | "within">;
 
 type PersonTest = (person: IndexedPerson) => boolean;
 
@@ -162,6 +163,7 @@ export class PeopleIndex {
   /** The answers of `within`, until somebody comes, goes or changes their units. */
   readonly #idsByReach = new Map<string, readonly UserId[]>();
   readonly #leaversWithCredit = new Set<UserId>();
+  readonly #visitors = new Set<UserId>();
   #searchSerial = 0;
 
   /** Adds or updates a user, with their account. */
@@ -169,6 +171,8 @@ export class PeopleIndex {
     this.debtors.put(user, account);
     if (user.closed && account && ownBalance(account) > 0) this.#leaversWithCredit.add(user.id);
     else this.#leaversWithCredit.delete(user.id);
+    if (user.visit === undefined) this.#visitors.delete(user.id);
+    else this.#visitors.add(user.id);
     // A visitor is listed only if their temporary account is closed with a balance left.
     if (user.visit !== undefined && !(user.closed && account && ownBalance(account) !== 0)) {
       this.#unlist(user.id);
@@ -207,6 +211,7 @@ export class PeopleIndex {
   /** Removes a closed user or a visitor whose record was deleted from the state. */
   forget(id: UserId): void {
     this.debtors.forget(id);
+    this.#visitors.delete(id);
     this.#leaversWithCredit.delete(id);
     this.#unlist(id);
   }
@@ -335,6 +340,7 @@ export class PeopleIndex {
       closed,
       guests,
       activityUnasked,
+      withoutGuests,
       unit,
       within = "everywhere",
     }: PeopleSearch & Pick<PeopleQuery, "closed">,
@@ -346,6 +352,7 @@ export class PeopleIndex {
       !closed &&
       !guests &&
       !activityUnasked &&
+      !withoutGuests &&
       !unit &&
       !test &&
       within === "everywhere"
@@ -362,7 +369,7 @@ export class PeopleIndex {
       if (
         person.closed !== closed ||
         (closed && !person.owed) ||
-        (guests && !person.guest) ||
+        (person.guest ? withoutGuests : guests) ||
         (activityUnasked && !person.activityUnasked) ||
         belongings?.has(person.belonging) === false ||
         !isLabelWithin(person.belonging, within) ||
@@ -382,6 +389,10 @@ export class PeopleIndex {
     for (const { id, closed, belonging } of this.#people.values())
       if (!closed && labels.has(belonging) && ids.push(id) === limit) break;
     return ids;
+  }
+
+  listVisitors(): readonly UserId[] {
+    return [...this.#visitors];
   }
 
   /** Lists the closed users who still have money of their own. */

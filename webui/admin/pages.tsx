@@ -27,7 +27,7 @@ import type { ConsolePage, FixLink, MenuTab, MenuKey, RecordPage } from "./parts
 import type { Permission } from "./parts/permissions.tsx";
 import { findSettingLink } from "./parts/setting-links.ts";
 import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
-import { peoplePages, peopleRecords, sitePages, unitPages } from "./people/pages.tsx";
+import { peoplePages, peopleRecords, sitePages, unitPages, visitorPages } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
 import { printServerPages } from "./print-servers/pages.tsx";
 import { printerRecords } from "./printer-page/pages.tsx";
@@ -80,6 +80,7 @@ const menu: readonly MenuHead[] = [
       { key: "admin.page.everybody", segments: peoplePages },
       { key: "admin.page.groups", topic: "groups", segments: unitPages },
       { key: "menu.arrivals", topic: "directories", segments: directoryPages, linked: listPages },
+      { key: "admin.page.visitors", topic: "visitors", segments: visitorPages },
     ],
   },
   {

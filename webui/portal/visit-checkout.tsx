@@ -9,6 +9,7 @@ import { Hint } from "../shared/states.tsx";
 import { listPrinters, toKnownPrinterState } from "./printer-choice.tsx";
 import { DocumentSummary } from "./visit-document.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
+import { ReceiptButton } from "./visit-memory.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
 import classes from "./visit.module.css";
@@ -17,11 +18,11 @@ interface Props {
   readonly visit: VisitView;
   readonly jobs: readonly MyJobView[];
   readonly back: () => void;
+  readonly forget: () => void;
 }
 
-export function VisitCheckout({ visit, jobs, back }: Props) {
+export function VisitCheckout({ visit, jobs, back, forget }: Props) {
   const { say, money, printerName } = useWords();
-  const signOut = useSignOut();
   const { due, total, printer, printers } = visit.bill;
   const isPaid = due === 0;
   const documents = jobs.map((job) => (
@@ -82,14 +83,29 @@ export function VisitCheckout({ visit, jobs, back }: Props) {
           ))}
       </div>
       {isPaid && documents}
+      <ReceiptButton />
       {isPaid && total > 0 && <Hint ta="center">{say("visit.unused")}</Hint>}
+      <LeaveDevice forget={forget} />
+    </VisitFrame>
+  );
+}
+
+function LeaveDevice({ forget }: Pick<Props, "forget">) {
+  const { say } = useWords();
+  const signOut = useSignOut();
+  const leave = (): void => {
+    forget();
+    void signOut();
+  };
+  return (
+    <>
       <Hint ta="center" mt="auto">
         {say("visit.leave.hint")}
       </Hint>
-      <Button variant="subtle" size="md" onClick={() => void signOut()}>
+      <Button variant="subtle" size="md" onClick={leave}>
         {say("visit.leave")}
       </Button>
-    </VisitFrame>
+    </>
   );
 }
 

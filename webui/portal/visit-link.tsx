@@ -6,6 +6,7 @@ import { Problem } from "../shared/api.ts";
 import { PageSpinner, ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
+import { EndedVisit } from "./visit-memory.tsx";
 
 export function VisitLinkPage({ link }: { readonly link: string }) {
   const { say } = useWords();
@@ -30,6 +31,7 @@ export function VisitLinkPage({ link }: { readonly link: string }) {
       ) : (
         <ProblemNotice error={error} />
       )}
+      <EndedVisit />
     </VisitFrame>
   );
 }

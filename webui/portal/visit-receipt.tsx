@@ -1,17 +1,17 @@
-// The receipt that a visitor scanned from a terminal. Its key is in the fragment, which no log or proxy sees.
+// A visitor's receipt, from a terminal or their own page. Its key is in the fragment, which no log or proxy sees.
 import { VisitFrame } from "./visit-frame.tsx";
 import { Button, Group, Text, Title } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { formatPercent } from "../../daemon/words/format.ts";
-import { callApi } from "../shared/api.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { CurrencyContext, TimeZoneContext, useWords } from "../shared/words.tsx";
 import classes from "./portal.module.css";
+import { useVisitReceipt } from "./visit-memory.tsx";
+import { LeftoverCredit } from "./visit-rest.tsx";
 
-const fetchReceipt = () => callApi("POST /api/v1/visits/receipt", { body: { key: location.hash.slice(1) } });
+type ReceiptView = NonNullable<ReturnType<typeof useVisitReceipt>["data"]>;
 
 export function VisitReceiptPage() {
-  const { data, error } = useQuery({ queryKey: ["visit-receipt"], queryFn: fetchReceipt });
+  const { data, error } = useVisitReceipt(location.hash.slice(1) || "none");
   return (
     <VisitFrame>
       <ProblemNotice error={error} />
@@ -26,11 +26,14 @@ export function VisitReceiptPage() {
   );
 }
 
-function Receipt({ receipt }: { readonly receipt: Awaited<ReturnType<typeof fetchReceipt>> }) {
+function Receipt({ receipt }: { readonly receipt: ReceiptView }) {
   const { say, money, date, language } = useWords();
-  const { number, at, issuer, pages, total, vat, returned, voucher } = receipt;
+  const { number, at, issuer, pages, total, vat, returned, voucher, visit } = receipt;
   const rows = [
-    { label: say("photocopy.pages", { n: pages }), amount: total },
+    ...(visit ? [{ label: say("visit.paid"), amount: visit.paid }] : []),
+    ...(visit && pages === 0
+      ? []
+      : [{ label: say(visit ? "portal.pages" : "photocopy.pages", { n: pages }), amount: total }]),
     ...vat.map(({ permille, amount }) => ({
       label: say("photocopy.vat", { percent: formatPercent(language, permille) }),
       amount,
@@ -58,9 +61,17 @@ function Receipt({ receipt }: { readonly receipt: Awaited<ReturnType<typeof fetc
           <Text>{say("photocopy.voucher.hint")}</Text>
         </div>
       )}
-      <Button size="lg" className={classes.unprinted} onClick={() => window.print()}>
-        {say("portal.receipt.print")}
+      {visit?.ended && visit.left > 0 && (
+        <LeftoverCredit spendable={visit.left} receiptKey={location.hash.slice(1)} />
+      )}
+      <Button variant="default" size="lg" className={classes.unprinted} onClick={() => window.print()}>
+        {say("visit.receipt.save")}
       </Button>
+      {visit && (
+        <Button component="a" href="/guest" variant="subtle" size="md" className={classes.unprinted}>
+          {say(visit.ended ? "visit.link.again" : "visit.documents")}
+        </Button>
+      )}
     </>
   );
 }

@@ -12,6 +12,8 @@ import { useWords } from "../shared/words.tsx";
 import { buildAcceptAttribute } from "./upload-button.tsx";
 import { queueUploads } from "./upload-queue.ts";
 import { VisitFrame } from "./visit-frame.tsx";
+import { EndedVisit } from "./visit-memory.tsx";
+import { VisitPlace } from "./visit-place.tsx";
 import classes from "./visit.module.css";
 
 export function VisitStartPage({ entered }: { readonly entered: (session: SessionView) => void }) {
@@ -64,6 +66,7 @@ export function VisitStartPage({ entered }: { readonly entered: (session: Sessio
   );
   return (
     <VisitFrame foot={foot}>
+      <EndedVisit />
       <div className={classes.picture} aria-hidden>
         <IconFileText size={80} stroke={0.8} />
         <IconFileDescription size={112} stroke={0.7} />
@@ -74,6 +77,7 @@ export function VisitStartPage({ entered }: { readonly entered: (session: Sessio
       </Title>
       <Text>{data?.open === false ? say("visit.off") : say("visit.hint")}</Text>
       {data && data.prices.length > 0 && <PriceTable prices={data.prices} />}
+      {data?.open && <VisitPlace zone={data.zone} />}
       {data?.mailAddress && <Text>{say("visit.by-mail", { address: data.mailAddress })}</Text>}
       <Anchor href="/" py={10}>
         {say("visit.sign-in")}

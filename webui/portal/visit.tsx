@@ -19,6 +19,7 @@ import { UploadCards } from "./upload-cards.tsx";
 import { VisitCheckout, VisitEnd } from "./visit-checkout.tsx";
 import { VisitDocument } from "./visit-document.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
+import { ReceiptButton, useVisitMemory } from "./visit-memory.tsx";
 import { LeftoverCredit } from "./visit-rest.tsx";
 
 export function VisitPage() {
@@ -35,13 +36,14 @@ function VisitDocuments() {
   const { data: me } = useQuery(meQuery);
   const { data, error } = useApi("GET /api/v1/me/jobs");
   const { data: visit } = useApi("GET /api/v1/me/visit");
+  const forget = useVisitMemory();
   const picker = useFilePicker(me);
   // The browser remembers the step, so the code is there after a payment, and the next day at the desk.
   const [atCheckout, setAtCheckout] = useLocalStorage({ key: "quoin-visit-at-checkout", defaultValue: "" });
   if (error && !data) return <UnreachableNotice />;
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
   if (visit && visit.bill.documents > 0 && atCheckout === login)
-    return <VisitCheckout visit={visit} jobs={waiting} back={() => setAtCheckout("")} />;
+    return <VisitCheckout visit={visit} jobs={waiting} forget={forget} back={() => setAtCheckout("")} />;
   const addDocument = (): void => {
     setAtCheckout("");
     picker.open();
@@ -75,6 +77,7 @@ function VisitDocuments() {
         {picker.field}
       </Group>
       {visit && <BilledPrinter bill={visit.bill} jobs={waiting} />}
+      {waiting.length === 0 && <ReceiptButton />}
       {visit && <VisitEnd visit={visit} />}
     </VisitFrame>
   );

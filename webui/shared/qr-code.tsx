@@ -5,7 +5,7 @@ import { encode } from "uqr";
 interface Props {
   readonly text: string;
   readonly label: string;
-  readonly className: string | undefined;
+  readonly className?: string | undefined;
 }
 
 export default function QrCode({ text, label, className }: Props) {

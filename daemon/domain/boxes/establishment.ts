@@ -13,6 +13,8 @@ export const maxLogoBytes = 45_000;
 export interface PlaceDescription {
   /** The origin of all links, such as `https://print.school.example`. Empty once it has been removed. */
   readonly publicAddress?: string;
+  /** Where visitors fetch their paper. Empty once it has been removed. */
+  readonly streetAddress?: string;
   readonly networks?: PlaceNetworks;
   /** A place that has never chosen is a school that shows every tab. */
   readonly kind?: PlaceKind;

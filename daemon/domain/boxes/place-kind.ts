@@ -12,6 +12,7 @@ export const tabTopics = [
   "groups",
   "directories",
   "new-year",
+  "visitors",
   "who-may-what",
   "rules",
   "cash-desk",
@@ -19,6 +20,7 @@ export const tabTopics = [
   "payments",
   "vouchers",
   "costs",
+  "takings",
   "paper",
 ] as const;
 export type TabTopic = (typeof tabTopics)[number];
@@ -66,7 +68,7 @@ export const placePresets: Readonly<Record<PlaceKind, PlacePreset>> = {
     calendar: calendarYear,
     audience: "walk-in",
     payers: { audience: "prepaid", staff: "establishment" },
-    tabs: ["directories", "cash-desk", "payments", "vouchers", "costs"],
+    tabs: ["directories", "visitors", "cash-desk", "payments", "vouchers", "costs", "takings"],
   },
   office: {
     calendar: calendarYear,
@@ -78,7 +80,7 @@ export const placePresets: Readonly<Record<PlaceKind, PlacePreset>> = {
     calendar: calendarYear,
     audience: "walk-in",
     payers: { audience: "prepaid", staff: "establishment" },
-    tabs: ["print-room", "cash-desk", "payments", "vouchers"],
+    tabs: ["print-room", "visitors", "cash-desk", "payments", "vouchers", "takings"],
   },
 };
 

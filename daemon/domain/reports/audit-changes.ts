@@ -11,6 +11,7 @@ export const auditFields = {
   subtitle: "name",
   logo: "name",
   publicAddress: "name",
+  streetAddress: "name",
   networks: "name",
   placeKind: "place",
   vocabulary: "place",

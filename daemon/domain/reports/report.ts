@@ -1,5 +1,6 @@
 // Report types: sums of a period's jobs, grouped by one job attribute.
 import type { UserId } from "../ids.ts";
+import type { PayForm } from "../money/till.ts";
 
 export const reportKeys = ["department", "user", "printer", "activity", "group", "format", "source"] as const;
 export type ReportKey = (typeof reportKeys)[number];
@@ -185,6 +186,18 @@ export interface TransactionsQuery extends Pick<SumsQuery, "from" | "to" | "user
   readonly department?: string;
 }
 
+/** `after` leaves out the ledger's rows up to that one. */
+export type PaymentsQuery = TransactionsQuery & { readonly after?: number };
+
+/** The money that one account took and gave back, in one form of payment if it is a till's. */
+export interface PaymentLine {
+  readonly account: string;
+  readonly form?: PayForm;
+  readonly payments: number;
+  readonly taken: number;
+  readonly returned: number;
+}
+
 /** The reports that sum jobs. */
 export const jobReports = [
   "departments",
@@ -204,11 +217,18 @@ export type JobReportName = (typeof jobReports)[number];
 /** The reports about printers and boxes. They contain no personal data. */
 export const deviceReports = ["operations", "alerts", "meters"] as const;
 export type DeviceReportName = (typeof deviceReports)[number];
-export const reportNames = [...jobReports, "transactions", "statement", ...deviceReports, "costs"] as const;
+export const reportNames = [
+  ...jobReports,
+  "transactions",
+  "statement",
+  ...deviceReports,
+  "costs",
+  "takings",
+] as const;
 export type ReportName = (typeof reportNames)[number];
 
 /** The reports that can be mailed. Statements are excluded because they need a user to be chosen. */
-export const mailedReports = [...jobReports, "transactions", ...deviceReports, "costs"] as const;
+export const mailedReports = [...jobReports, "transactions", ...deviceReports, "costs", "takings"] as const;
 
 /** Says whether a report sums jobs. */
 export const isJobReport = (name: ReportName): name is JobReportName =>

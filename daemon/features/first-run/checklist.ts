@@ -5,10 +5,12 @@ import { type FirstStep, firstStepsOf } from "../../domain/boxes/first-steps.ts"
 import { foldForSearch } from "../../domain/search-text.ts";
 import { type Language, languages, sayAt } from "../../words/index.ts";
 import type { FirstStepView, SchoolView } from "./routes/first-run.ts";
+import type { FirstRunContext } from "./service.ts";
 import { kindOf, vocabularyOf } from "../../domain/boxes/establishment.ts";
 import { placeKinds } from "../../domain/boxes/place-kind.ts";
 
-export async function listFirstSteps({ accounting, books, mailer, config }: Core): Promise<FirstStepView[]> {
+export async function listFirstSteps(context: FirstRunContext): Promise<FirstStepView[]> {
+  const { accounting, books, mailer, config } = context;
   const { jobs } = await books.endedJobs({ limit: recentJobs });
   const isDone: Readonly<Record<FirstStep, boolean>> = {
     place: accounting.query({ name: "establishment" })?.name !== undefined,
@@ -20,15 +22,7 @@ export async function listFirstSteps({ accounting, books, mailer, config }: Core
       accounting.query({ name: "tills" }).length + accounting.query({ name: "payment-contracts" }).length >
         0 || accounting.query({ name: "has-voucher-batches" }),
     patrons: config.library.url !== undefined,
-    photocopy: accounting
-      .query({ name: "copiers" })
-      .some(
-        (copier) =>
-          copier.interface === "coin-box" &&
-          controlOf(copier) === "locked" &&
-          copier.terminal !== undefined &&
-          accounting.query({ name: "screens", terminal: copier.terminal }).length > 0,
-      ),
+    photocopy: await canVisitorsPhotocopy(context),
     mail: mailer.isSetUp,
     ready: jobs.length === recentJobs || jobs.some(({ impressions }) => (impressions ?? 0) > 0),
   };
@@ -37,6 +31,25 @@ export async function listFirstSteps({ accounting, books, mailer, config }: Core
     step,
     state: isDone[step] ? "done" : declined.includes(step) ? "declined" : "waiting",
   }));
+}
+
+/** Looks for a copier that locks, with a screen and a way to pay. Another box's devices are known by their till. */
+async function canVisitorsPhotocopy(context: FirstRunContext): Promise<boolean> {
+  const { accounting, config, box } = context;
+  const copiers = accounting
+    .query({ name: "copiers" })
+    .filter((copier) => copier.interface === "coin-box" && controlOf(copier) === "locked")
+    .filter(({ terminal }) => terminal && accounting.query({ name: "screens", terminal }).length > 0);
+  if (!config.visits.open || copiers.length === 0) return false;
+  if (accounting.query({ name: "payment-contracts" }).some(({ offered }) => offered)) return true;
+  const devices = (await context.status()).devices.filter(
+    ({ kind }) => kind === "cash" || kind === "card-terminal",
+  );
+  return copiers.some((copier) =>
+    copier.box === box
+      ? devices.some(({ name }) => name.startsWith(`${copier.terminal}/`))
+      : accounting.query({ name: "tills" }).some(({ till }) => till.automatic && till.box === copier.box),
+  );
 }
 
 /** A site with this many finished jobs counts as in use, even if none of the latest ones printed. */

@@ -42,6 +42,7 @@ import { previewSlips } from "./slips/plan.ts";
 import { buildUnitDetails, toUnitView } from "./unit-view.ts";
 import { listUnits, removeUnit, setUnit } from "./units.ts";
 import { buildUserDetails, buildUserView, buildViewsWithStanding } from "./user-view.ts";
+import { listVisitors } from "./visitor-list.ts";
 import { giveRestAsVoucher } from "./visit-voucher.ts";
 
 interface NamedUnit {
@@ -261,8 +262,8 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     if (isRefusal(paging)) return paging;
     const unit = parseUnitFilter(query);
     if (isRefusal(unit)) return unit;
-    const { cannotPrint, quotaUsedUp, guests, activityUnasked = false } = query;
-    const search = { words: paging.words, guests, activityUnasked, ...unit };
+    const { cannotPrint, quotaUsedUp, guests, withoutGuests, activityUnasked = false } = query;
+    const search = { words: paging.words, guests, withoutGuests, activityUnasked, ...unit };
     const hindered =
       cannotPrint || quotaUsedUp
         ? await finishInTurns(
@@ -398,14 +399,18 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   // Visits, in which somebody prints without an account.
 
+  "GET /api/v1/visitors": (context, { query }) => listVisitors(context, query),
+
   "GET /api/v1/visits": ({
     visits: { isOpen, queue },
     mailedVisits,
     documentFormats,
     accounting,
     config,
+    zone,
   }) => ({
     open: isOpen,
+    zone,
     ...defined({ mailAddress: mailedVisits.isOpen ? config.mailToPrint.address : undefined }),
     keepHours: config.visits.keepHours,
     prices:

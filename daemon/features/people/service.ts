@@ -23,7 +23,7 @@ export interface PeopleService
   readonly registration: Pick<Registration, "isOpen" | "domains" | "begin" | "finish">;
   /** Printing without an account. */
   readonly mailedVisits: MailedVisits;
-  readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf">;
+  readonly visits: Pick<Visits, "isOpen" | "queue" | "begin" | "codeOf" | "hadCode">;
   /** The formats that the box accepts, as media types. */
   readonly documentFormats: readonly string[];
 }

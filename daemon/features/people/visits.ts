@@ -149,6 +149,15 @@ export class Visits {
     return undefined;
   }
 
+  /** Says whether an ended visit had this code. Less than one code in a million took more than two attempts. */
+  hadCode({ id, closed }: User, code: string): boolean {
+    return (
+      closed &&
+      code.length >= visitDigits(0) &&
+      [0, 1].some((attempt) => this.#deriveCode(id, attempt).startsWith(code))
+    );
+  }
+
   #deriveCode(user: UserId, attempt: number): string {
     const hash = createHash("sha256")
       .update(this.#parts.secrets.mac(`visit ${user} ${attempt}`))

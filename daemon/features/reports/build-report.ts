@@ -31,6 +31,7 @@ import { toTimeRange } from "../../http/report-period.ts";
 import type { ReportSources } from "./report-sources.ts";
 import { listSilentBoxes } from "./silent-boxes.ts";
 import { buildJobReportTable, type ReportTable, type TableParts } from "./table.ts";
+import { buildTakingsTable } from "./takings-report.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import type { MoneyRow } from "../../domain/money/ledger.ts";
 import type { LongWork } from "../../domain/long-work.ts";
@@ -99,11 +100,13 @@ export async function buildReportTable(
     after === undefined
       ? undefined
       : { before: from, after, upTo: last, ...defined({ department: only.department }) };
-  if (name === "transactions") {
+  if (name === "transactions" || name === "takings") {
     const { department, ...others } = only;
     const [field] = Object.keys(others);
     if (field !== undefined) return refuse("bad-input", { field });
     const ownerFilter = { ...(reportUser ? { users: [reportUser.id] } : {}), ...defined({ department }) };
+    if (name === "takings")
+      return buildTakingsTable(context, parts, { ...range, ...ownerFilter, ...defined({ after }) });
     const result = await context.books.transactions({ ...range, ...ownerFilter });
     const late = buildLateQuery(result.upTo);
     return transactionsTable(parts, result, late && (await context.books.lateMovements(late)));

@@ -33,7 +33,7 @@ export interface ReportTable {
   readonly from: string;
   readonly to: string;
   /** What each line stands for. */
-  readonly by: ReportKey | "device" | "alert" | "meter" | "transaction" | "entry";
+  readonly by: ReportKey | "device" | "alert" | "meter" | "transaction" | "entry" | "payment";
   readonly columns: readonly ReportTableColumn[];
   /**
    * Money is in ten-thousandths of the currency unit and percentages are fractions of 1. Dates and times are

@@ -21,7 +21,7 @@ export function buildEstablishmentView(context: SettingsContext): EstablishmentV
     height: logo.height,
   };
   return {
-    ...defined({ name, subtitle, logo: picture }),
+    ...defined({ name, subtitle, logo: picture, streetAddress: place.streetAddress || undefined }),
     ...defined({ publicAddress: context.accounting.query({ name: "public-address" }) }),
     kind: kindOf(place),
     vocabulary: vocabularyOf(place),

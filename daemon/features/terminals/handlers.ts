@@ -28,6 +28,7 @@ import { listPlaces, listPluggedInEverywhere } from "./site/site-devices.ts";
 import { buildScreenView, buildTerminalView } from "./terminal-view.ts";
 import { readCopierTicket, readReceiptKey } from "./walk-up/links.ts";
 import { buildVisitReceipt } from "./walk-up/receipt.ts";
+import { buildWholeReceipt, describeOwnReceipt, giveVoucherByKey } from "./walk-up/whole-visit.ts";
 
 type Routes = typeof simulationRoutes;
 
@@ -65,11 +66,16 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
 
   "POST /api/v1/visits/receipt": (context, { body }) => {
     const rows = readReceiptKey(context, body.key);
-    const receipt = rows && buildVisitReceipt(context, rows);
+    const receipt = rows ? buildVisitReceipt(context, rows) : buildWholeReceipt(context, body.key);
     return receipt
       ? { ...receipt, currency: context.currency, zone: context.zone }
       : notFound("receipt", "QR");
   },
+
+  "GET /api/v1/me/visit/receipt": (context, { me }) =>
+    me.visit === undefined ? notFound("visit", me.login) : describeOwnReceipt(context, me.id),
+
+  "POST /api/v1/visits/receipt/voucher": (context, { body }) => giveVoucherByKey(context, body.key),
 
   // Kiosks: touch screens beside a printer that run a web page bound to one terminal.
 

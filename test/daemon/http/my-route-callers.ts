@@ -19,6 +19,7 @@ export const myRouteCallers = {
   "PUT /api/v1/me/orders/{order}": "pm",
   "GET /api/v1/me/visit": "pm",
   "PATCH /api/v1/me/visit": "pm",
+  "GET /api/v1/me/visit/receipt": "pm",
   "GET /api/v1/me/visit/copier": "pm",
   "POST /api/v1/me/visit/copier": "pm",
   "POST /api/v1/me/visit/voucher": "pm!",

@@ -23,6 +23,8 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/orders": "reliure, tirage, commande, print room, binding",
   "/admin/accounts":
     "élève, étudiant, professeur, enseignant, personne, utilisateur, pupil, student, teacher, user, people, prof, personnel, staff, liste des élèves, exporter les élèves, identifiant, fiche de connexion, slip, pupil list",
+  "/admin/visitors": "sans compte, visiteur, without an account, walk-in",
+  "/admin/reports/takings": "chiffre d'affaires, régie, revenue, income",
   "/admin/groups": "classe, groupe, class, group",
   "/admin/departments": "discipline, matière, department",
   "/admin/sources": "annuaire, ldap, active directory, entra, scim, synchroniser, directory, sync",

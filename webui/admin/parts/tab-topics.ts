@@ -11,6 +11,7 @@ export const topicUrls: Readonly<Record<TabTopic, string>> = {
   groups: "/admin/groups",
   directories: "/admin/sources",
   "new-year": "/admin/school-year",
+  visitors: "/admin/visitors",
   "who-may-what": "/admin/who-may-what",
   rules: "/admin/rules",
   "cash-desk": "/admin/cash-desk",
@@ -18,6 +19,7 @@ export const topicUrls: Readonly<Record<TabTopic, string>> = {
   payments: "/admin/payments",
   vouchers: "/admin/vouchers",
   costs: "/admin/reports/departments",
+  takings: "/admin/reports/takings",
   paper: "/admin/reports/savings",
 };
 

@@ -3,9 +3,10 @@
 import { Button, SegmentedControl } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconUserPlus } from "@tabler/icons-react";
-import { useSearchParams } from "wouter";
+import { Redirect, useSearchParams } from "wouter";
 import { AddButton } from "../../shared/buttons.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { UserImportButton } from "../lists/import-people.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -16,77 +17,93 @@ import { AddGuestDrawer } from "./add-guest.tsx";
 import { PeopleList } from "./people-list.tsx";
 
 const peopleGroups = ["here", "guests", "left", "cannot-print", "quota-used-up"] as const;
-type PeopleGroup = (typeof peopleGroups)[number];
 
-const groupFilters = {
-  here: {},
-  guests: { guests: true },
-  left: { closed: true },
-  "cannot-print": { cannotPrint: true },
-  "quota-used-up": { quotaUsedUp: true },
-} as const;
-const emptyTextKeys = {
-  here: "admin.accounts.none",
-  guests: "guest.none",
-  left: "admin.accounts.none-left",
-  "cannot-print": "standing.cannot-print.none",
-  "quota-used-up": "standing.quota-used-up.none",
-} as const;
-const labels = {
-  here: "admin.accounts.here",
-  guests: "guest.which",
-  left: "admin.accounts.left",
-  "cannot-print": "standing.cannot-print",
-  "quota-used-up": "standing.quota-used-up",
+const groups = {
+  here: { narrow: {}, label: "admin.accounts.here", none: "admin.accounts.none" },
+  guests: { narrow: { guests: true }, label: "guest.which", none: "guest.none" },
+  left: { narrow: { closed: true }, label: "admin.accounts.left", none: "admin.accounts.none-left" },
+  "cannot-print": {
+    narrow: { cannotPrint: true },
+    label: "standing.cannot-print",
+    none: "standing.cannot-print.none",
+  },
+  "quota-used-up": {
+    narrow: { quotaUsedUp: true },
+    label: "standing.quota-used-up",
+    none: "standing.quota-used-up.none",
+  },
 } as const;
 
 export function AccountsPage() {
   const { say } = useWords();
-  const [params] = useSearchParams();
+  const [params, setParams] = useSearchParams();
   const group = peopleGroups.find((each) => each === params.get("show")) ?? "here";
-  const [isGuestFormOpen, guestForm] = useDisclosure(false);
+  const { narrow, none } = groups[group];
+  // Guests stand under the tab of visitors where the place shows it.
+  const withoutGuests = useApi("GET /api/v1/unused-services").data?.hiddenTabs.includes("visitors") === false;
   const aside = useAside();
+  if (withoutGuests && group === "guests") return <Redirect to="/admin/visitors/guests" replace />;
   return (
     <>
       <PageHead title={say("admin.page.accounts")} hint={say("admin.accounts.hint")}>
         <Allowed to="people.change">
           <UserImportButton />
-          <Button
-            variant="default"
-            leftSection={<IconUserPlus size={18} aria-hidden />}
-            onClick={guestForm.open}
-          >
-            {say("guest.add")}
-          </Button>
+          {!withoutGuests && <AddGuestButton />}
           <AddButton onClick={aside.add}>{say("admin.accounts.add")}</AddButton>
         </Allowed>
       </PageHead>
       <ActivityOffer />
       <PeopleList
         name={say("admin.page.accounts")}
-        narrow={groupFilters[group]}
-        empty={{ title: say(emptyTextKeys[group]), hint: say(`${emptyTextKeys[group]}.hint`) }}
-        tools={<GroupSwitch show={group} />}
+        narrow={group === "here" && withoutGuests ? { withoutGuests } : narrow}
+        empty={{ title: say(none), hint: say(`${none}.hint`) }}
+        tools={
+          <SegmentedControl
+            style={{ flexWrap: "wrap" }}
+            withItemsBorders={false}
+            aria-label={say("admin.accounts.which")}
+            value={group}
+            onChange={(show) => setParams(show === "here" ? {} : { show })}
+            data={peopleGroups
+              .filter((value) => value !== "guests" || !withoutGuests)
+              .map((value) => ({ value, label: say(groups[value].label) }))}
+          />
+        }
       />
       <Aside title={say("admin.accounts.add")} opened={aside.adding} close={aside.close}>
         <AddAccountForm />
       </Aside>
-      <AddGuestDrawer opened={isGuestFormOpen} close={guestForm.close} />
     </>
   );
 }
 
-function GroupSwitch({ show }: { readonly show: PeopleGroup }) {
+export function GuestsPage() {
   const { say } = useWords();
-  const [, setParams] = useSearchParams();
   return (
-    <SegmentedControl
-      style={{ flexWrap: "wrap" }}
-      withItemsBorders={false}
-      aria-label={say("admin.accounts.which")}
-      value={show}
-      onChange={(value) => setParams(value === "here" ? {} : { show: value })}
-      data={peopleGroups.map((value) => ({ value, label: say(labels[value]) }))}
-    />
+    <>
+      <PageHead title={say("admin.page.guests")}>
+        <Allowed to="people.change">
+          <AddGuestButton />
+        </Allowed>
+      </PageHead>
+      <PeopleList
+        name={say("admin.page.guests")}
+        narrow={groups.guests.narrow}
+        empty={{ title: say("guest.none"), hint: say("guest.none.hint") }}
+      />
+    </>
+  );
+}
+
+function AddGuestButton() {
+  const { say } = useWords();
+  const [opened, { open, close }] = useDisclosure(false);
+  return (
+    <>
+      <Button variant="default" leftSection={<IconUserPlus size={18} aria-hidden />} onClick={open}>
+        {say("guest.add")}
+      </Button>
+      <AddGuestDrawer opened={opened} close={close} />
+    </>
   );
 }

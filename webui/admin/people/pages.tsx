@@ -25,6 +25,24 @@ export const peoplePages: readonly ConsolePage[] = [
   },
 ];
 
+export const visitorPages: readonly ConsolePage[] = [
+  {
+    at: "/admin/visitors",
+    title: "admin.page.visitors",
+    label: "menu.visitors",
+    permissions: ["people.see"],
+    help: "guests#list",
+    Page: lazySection(() => import("./visitors.tsx").then((file) => file.VisitorsPage)),
+  },
+  {
+    at: "/admin/visitors/guests",
+    title: "admin.page.guests",
+    permissions: ["people.see"],
+    help: "guests#guests",
+    Page: lazySection(() => import("./accounts.tsx").then((file) => file.GuestsPage)),
+  },
+];
+
 const unitListPage = (kind: (typeof unitKinds)[number]): ConsolePage => ({
   at: unitListUrl(kind),
   title: unitListTitle(kind),

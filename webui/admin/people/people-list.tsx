@@ -53,7 +53,15 @@ interface AccountFilter {
 /** Restricts the list to former users, guests, or the members of one site, group, department or activity. */
 type UserScope = Pick<
   NonNullable<ApiInput<"GET /api/v1/users">["query"]>,
-  "closed" | "guests" | "cannotPrint" | "quotaUsedUp" | "site" | "group" | "department" | "activity"
+  | "closed"
+  | "guests"
+  | "withoutGuests"
+  | "cannotPrint"
+  | "quotaUsedUp"
+  | "site"
+  | "group"
+  | "department"
+  | "activity"
 >;
 
 const fetchUserPage = (

@@ -41,7 +41,8 @@ export function ReportOptions({ name, query, put }: Props) {
   };
   const activeFilters = filters.filter((filter) => query[filter] !== undefined);
   const hasPerson = name === "statement" || name === "transactions" || query["user"] !== undefined;
-  const canFilter = !hasPerson && name !== "costs" && name !== "rarely-used" && !isAboutDevices(name);
+  const canFilter =
+    !hasPerson && !["costs", "takings", "rarely-used"].includes(name) && !isAboutDevices(name);
   if (!canFilter && name !== "rarely-used" && !hasPerson && activeFilters.length === 0) return null;
   return (
     <Group align="flex-end" mb="md" className={classes.screen ?? ""}>

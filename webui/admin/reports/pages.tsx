@@ -67,6 +67,7 @@ export const reportEntries: readonly MenuTab[] = [
     segments: (["departments", "printers", "people", "activities"] as const).map(tabPage),
     linked: [scheduledMailsPage],
   },
+  { key: "menu.report.takings", topic: "takings", segments: [tabPage("takings")] },
   { key: "menu.report.savings", topic: "paper", segments: [tabPage("savings")] },
   {
     key: "menu.audit",

@@ -23,6 +23,7 @@ export const reportTabs = {
   },
   people: { by: "user", reports: ["costs", "users", "largest-users", "groups", "statement"] },
   activities: { by: "activity", reports: ["costs", "activities"] },
+  takings: { by: "department", reports: ["takings"] },
   savings: { by: "department", reports: ["savings", "environment"] },
 } as const satisfies Readonly<Record<string, ReportTabSpec>>;
 export type ReportTab = keyof typeof reportTabs;

@@ -29,14 +29,17 @@ interface Props {
 interface Values {
   readonly name: string;
   readonly subtitle: string;
+  /** Absent until it is typed in. */
+  readonly streetAddress?: string;
   /** Undefined keeps the saved logo, and null removes it. */
   readonly logo: ScaledLogo | null | undefined;
   readonly version: number;
 }
 
-const toValues = ({ name = "", subtitle = "", version }: EstablishmentView): Values => ({
+const toValues = ({ name = "", subtitle = "", streetAddress, version }: EstablishmentView): Values => ({
   name,
   subtitle,
+  ...omitUndefined({ streetAddress }),
   logo: undefined,
   version,
 });
@@ -138,6 +141,12 @@ function LoadedForm({ saved, id, briefFor, onSaved }: Props & { readonly saved: 
         placeholder={say("establishment.subtitle.example")}
         maxLength={maxLineLength}
         {...form.getInputProps("subtitle")}
+      />
+      <TextInput
+        label={say("establishment.street")}
+        maxLength={maxLineLength}
+        {...form.getInputProps("streetAddress")}
+        value={form.values.streetAddress ?? ""}
       />
       <Input.Wrapper
         label={say("establishment.logo")}

@@ -54,7 +54,7 @@ export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
         >
           <Stack gap="xs">
             <Text size="sm">{say("admin.screens.address.hint")}</Text>
-            <Box w={144}>
+            <Box w={144} h={144} bg="white">
               <Code text={bind.data.address} label={say("admin.screens.address")} />
             </Box>
             <CopyField label={say("admin.screens.address.label")} value={bind.data.address} />

@@ -21,6 +21,7 @@ const isInUse: Readonly<Record<TabTopic, (context: DiagnosisContext) => boolean>
       accounting.query({ name: "units", kind }).some(({ unit }) => !isStaffGroup(unit)),
     ),
   directories: directory.isOn,
+  visitors: ({ config }) => config.visits.open,
   "who-may-what": ({ accounting }) =>
     accounting.query({ name: "quotas" }).length > 0 ||
     accounting.query({ name: "payers" }).some(({ owner }) => !isStaffGroup(owner)) ||
@@ -36,6 +37,7 @@ const isInUse: Readonly<Record<TabTopic, (context: DiagnosisContext) => boolean>
   // These pages hold no records of their own.
   "new-year": () => false,
   costs: () => false,
+  takings: () => false,
   paper: () => false,
 };
 

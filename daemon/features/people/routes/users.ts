@@ -147,6 +147,7 @@ export const userRoutes = defineRoutes("people", {
       closed: queryBoolean.default(false),
       /** Only guests. */
       guests: queryBoolean.default(false),
+      withoutGuests: queryBoolean.default(false),
       /** Only people who cannot print one black page at any printer, for lack of a right, quota or money. */
       cannotPrint: queryBoolean.default(false),
       /** Only people with a quota, of their own or shared, that is used up. */

@@ -1,6 +1,7 @@
 // Visits of people without an account: they send documents, pay, and print with a code.
 import { z } from "zod";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
+import { listQuery, pageView } from "../../../http/schemas/lists.ts";
 import { moneyOut, printerName, time } from "../../../http/schemas/shapes.ts";
 import { sessionView } from "../../sign-in/routes.ts";
 
@@ -71,7 +72,37 @@ const visitView = z.object({
 });
 export type VisitView = z.output<typeof visitView>;
 
+const visitorView = z.object({
+  id: z.string(),
+  login: z.string(),
+  endsAt: time,
+  ended: z.boolean(),
+  paidAt: time.exactOptional().meta(note("The time of the last payment", "L'heure du dernier paiement")),
+  waiting: z.int().meta(note("Documents not printed yet", "Les documents pas encore imprimés")),
+  pages: z.int(),
+  spent: moneyOut,
+  left: moneyOut.meta(note("Paid and not used", "Payé et non utilisé")),
+});
+export type VisitorView = z.output<typeof visitorView>;
+
 export const visitRoutes = defineRoutes("session", {
+  "GET /api/v1/visitors": {
+    summary: {
+      en: "Recent visits without an account, and those with money left. `search`: the code of an ended visit",
+      fr: "Les visites sans compte récentes, et celles où il reste de l'argent. `search` : le code d'une visite finie",
+    },
+    subject: "people",
+    who: "operator",
+    permission: "people.see",
+    query: z.strictObject(listQuery(["endsAt", "left"], "-left")),
+    answer: z.object({
+      visitors: z.array(visitorView),
+      owed: moneyOut.meta(
+        note("What is left of all ended visits", "Ce qui reste de toutes les visites finies"),
+      ),
+      ...pageView,
+    }),
+  },
   "GET /api/v1/visits": {
     summary: {
       en: "Whether printing without an account is enabled, its prices, and the accepted media types",
@@ -90,6 +121,7 @@ export const visitRoutes = defineRoutes("session", {
             "L'adresse où les visiteurs peuvent envoyer des documents",
           ),
         ),
+      zone: z.string().meta(note("The time zone of the opening hours", "Le fuseau des horaires d'ouverture")),
       documentFormats: z.array(z.string()),
       keepHours: z
         .int()

@@ -97,7 +97,7 @@ export const reportView = z
     from: z.iso.date(),
     to: z.iso.date(),
     /** What each row stands for. */
-    by: z.enum([...reportKeys, "device", "alert", "meter", "transaction", "entry"]),
+    by: z.enum([...reportKeys, "device", "alert", "meter", "transaction", "entry", "payment"]),
     /**
      * The columns. Money is in ten-thousandths of the currency unit, percentages are fractions of 1, and
      * dates and times are in ms since 1970.

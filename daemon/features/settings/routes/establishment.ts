@@ -29,6 +29,7 @@ const establishmentView = z
     /** `url` changes whenever the picture does. */
     logo: z.object({ url: z.string(), width: z.int(), height: z.int() }).exactOptional(),
     publicAddress: z.string().exactOptional(),
+    streetAddress: z.string().exactOptional(),
     kind: z.enum(placeKinds),
     /** The kind whose words the place uses. */
     vocabulary: z.enum(placeKinds),
@@ -48,6 +49,7 @@ const establishmentChange = z.strictObject({
   logo: z.base64().nullable().exactOptional(),
   /** The origin of all links. An empty text removes it. */
   publicAddress: z.string().trim().max(200).exactOptional(),
+  streetAddress: line.exactOptional(),
   /** Replaces all networks. */
   networks: placeNetworks.exactOptional(),
   /** The first choice on an empty box also presets the calendar, and printing without an account. */

@@ -6,6 +6,8 @@ export const establishment = {
   "establishment.name": "Name of the establishment",
   "establishment.name.example": "Westfield Town Hall",
   "establishment.name.needed": "Enter a name.",
+  "audit.field.streetAddress": "Street address",
+  "establishment.street": "Street address for visitors (optional)",
   "establishment.subtitle": "Second line (optional)",
   "establishment.subtitle.example": "Town or department",
   "establishment.logo": "Logo",

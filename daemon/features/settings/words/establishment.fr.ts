@@ -9,6 +9,8 @@ export const establishment: Translation<typeof english> = {
   "establishment.name": "Nom de l'établissement",
   "establishment.name.example": "Mairie de Valcreuse",
   "establishment.name.needed": "Saisissez un nom.",
+  "audit.field.streetAddress": "Adresse postale",
+  "establishment.street": "Adresse montrée aux visiteurs (facultative)",
   "establishment.subtitle": "Deuxième ligne (facultative)",
   "establishment.subtitle.example": "Ville ou service",
   "establishment.logo": "Logo",

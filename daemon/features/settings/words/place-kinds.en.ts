@@ -37,6 +37,8 @@ export const placeKinds = {
   "place.tab.payments": "Payments",
   "place.tab.vouchers": "Vouchers",
   "place.tab.costs": "Cost reports",
+  "place.tab.visitors": "Visitors",
+  "place.tab.takings": "Takings",
   "place.tab.paper": "Paper",
   "place.languages.list": "Languages: {languages}",
   "audit.field.placeKind": "Kind of place",

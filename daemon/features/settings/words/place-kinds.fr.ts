@@ -39,6 +39,8 @@ export const placeKinds: Translation<typeof english> = {
   "place.tab.payments": "Paiements",
   "place.tab.vouchers": "Bons",
   "place.tab.costs": "Rapports de coûts",
+  "place.tab.visitors": "Visiteurs",
+  "place.tab.takings": "Recettes",
   "place.tab.paper": "Papier",
   "place.languages.list": "Langues : {languages}",
   "audit.field.placeKind": "Type de lieu",

@@ -37,8 +37,8 @@ export const walkUpRoutes = defineRoutes("me", {
   },
   "POST /api/v1/visits/receipt": {
     summary: {
-      en: "Read the receipt whose QR code a terminal showed to a visitor",
-      fr: "Lire le reçu dont un terminal a montré le code QR à un visiteur",
+      en: "Read a visitor's receipt by its key, from a terminal's QR code or their own page",
+      fr: "Lire le reçu d'un visiteur par sa clé, tirée du code QR d'un terminal ou de sa page",
     },
     subject: "session",
     who: "anyone",
@@ -51,6 +51,31 @@ export const walkUpRoutes = defineRoutes("me", {
       currency: z.string(),
       zone: z.string(),
       vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })),
+      visit: z
+        .object({ paid: moneyOut, left: moneyOut, ended: z.boolean() })
+        .exactOptional()
+        .meta(note("On the receipt of a whole visit", "Sur le reçu de toute une visite")),
     }),
+  },
+  "GET /api/v1/me/visit/receipt": {
+    summary: {
+      en: "The key of my visit's receipt, which exists once money has moved",
+      fr: "La clé du reçu de ma visite, qui existe dès le premier paiement",
+    },
+    who: "person",
+    permission: "account-or-visit",
+    answer: z.object({ key: z.string(), exists: z.boolean() }),
+  },
+  "POST /api/v1/visits/receipt/voucher": {
+    summary: {
+      en: "Convert a visit's unused money into a voucher, also after its end. The receipt repeats the code",
+      fr: "Convertir en bon le reste d'une visite, même finie. Le reçu en rappelle le code",
+    },
+    subject: "session",
+    who: "anyone",
+    permission: "none",
+    ...usualSafeguards,
+    body: z.strictObject({ key: z.string().max(200) }),
+    answer: z.object({ code: z.string(), amount: moneyOut }),
   },
 });

@@ -49,3 +49,8 @@ export function readReceiptKey(signer: Signer, key: string): ReceiptRows | undef
     ? undefined
     : { user: user as UserId, changeFrom: Number(changeFrom), count: Number(count) };
 }
+
+export const createVisitKey = (signer: Signer, user: UserId): string => sign(signer, "whole visit", [user]);
+
+export const readVisitKey = (signer: Signer, key: string): UserId | undefined =>
+  readSigned(signer, "whole visit", key)[0] as UserId | undefined;

@@ -127,6 +127,7 @@ const till = compare("/q/till/", ({ mostHeld, mostADay, paysOut }) => ({ mostHel
 const establishment = compare("/q/establishment", ({ name, subtitle, logo, ...place }) => ({
   establishment: name,
   publicAddress: place.publicAddress || undefined,
+  streetAddress: place.streetAddress || undefined,
   networks: place.networks && describeNetworks(place.networks),
   placeKind: place.kind,
   vocabulary: place.vocabulary,

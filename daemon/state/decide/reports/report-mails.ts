@@ -12,6 +12,7 @@ import {
   hasLevel,
   localRecordsFrom,
   meterMailsFrom,
+  takingsMailsFrom,
 } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
@@ -49,6 +50,8 @@ const listReportMails = (view: View): Readonly<Record<string, ReportMail>> =>
 function setReportMail(command: Command<"set-report-mail">, view: View): ReportMail | Refusal {
   if (command.mail.report === "costs" && !hasLevel(view, costMailsFrom)) return refuse("upgrade-under-way");
   if (command.mail.report === "meters" && !hasLevel(view, meterMailsFrom)) return refuse("upgrade-under-way");
+  if (command.mail.report === "takings" && !hasLevel(view, takingsMailsFrom))
+    return refuse("upgrade-under-way");
   if (command.mail.report !== "meters" && command.mail.printer !== undefined)
     return refuse("bad-input", { field: "printer" });
   if (command.mail.report === "meters" && command.mail.heads) return refuse("bad-input", { field: "heads" });

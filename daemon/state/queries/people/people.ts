@@ -67,6 +67,8 @@ export interface PeopleQueries {
   "users-after": { input: { after?: UserId; limit: number }; answer: readonly User[] };
   /** The length of a new sign-in code, which depends on the people of all sites. */
   "new-code-digits": { input: object; answer: number };
+  /** Ids of the visits that are open, that ended lately, or that have money left. */
+  "visitor-ids": { input: object; answer: readonly UserId[] };
   "has-room-for-visit": { input: object; answer: boolean };
   "is-login-taken": { input: { login: string }; answer: boolean };
   "user-count": { input: { within?: Reach }; answer: number };
@@ -136,6 +138,10 @@ export const peopleQueries: QueryTable<PeopleQueries> = {
     scope: { filter: (all, { reach }) => all.filter((name) => reach.departments.includes(name)) },
   },
   people: { answer: listPeople, scope: withinReach },
+  "visitor-ids": {
+    answer: (state) => state.people.listVisitors(),
+    scope: { filter: (ids, { includesUser }) => ids.filter(includesUser) },
+  },
   "member-ids": {
     answer: (state, { unit, within = "everywhere" }) =>
       state.people.listMembers(unit, within, readWholeNesting(state)),

@@ -1,0 +1,93 @@
+// Page that lists who printed without an account. Those with money left come first.
+import { Anchor } from "@mantine/core";
+import { Link } from "wouter";
+import type { VisitorView } from "../../../daemon/features/people/routes/visits.ts";
+import { callApi } from "../../shared/api.ts";
+import { toSearch } from "../../shared/limits.ts";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { derivedKey } from "../../shared/queries.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { type Column, DataTable } from "../../shared/table.tsx";
+import { useTableView } from "../../shared/table-view.ts";
+import { useWords, type Words } from "../../shared/words.tsx";
+import { PageHead } from "../parts/page-head.tsx";
+import { fetchAllPages, usePages } from "../parts/paging.ts";
+import { Allowed } from "../parts/permissions.tsx";
+import { accountUrl } from "../parts/urls.ts";
+
+const buildColumns = ({ say, date, count }: Words): Column<VisitorView>[] => [
+  {
+    key: "endsAt",
+    head: say("visitors.visit"),
+    text: ({ ended, endsAt }) => say(ended ? "visitors.ended" : "visitors.open", { at: date(endsAt) }),
+    link: ({ id, login, ended }) => accountUrl(ended ? id : login),
+  },
+  {
+    key: "paidAt",
+    head: say("visitors.paid-at"),
+    text: ({ paidAt }) => (paidAt ? date(paidAt) : ""),
+    unsorted: true,
+  },
+  ...(["waiting", "pages"] as const).map(
+    (key): Column<VisitorView> => ({
+      key,
+      head: say(`visitors.${key}`),
+      text: (row) => count(row[key]),
+      figures: true,
+      unsorted: true,
+    }),
+  ),
+  { key: "spent", head: say("visitors.spent"), amount: ({ spent }) => spent, unsorted: true },
+  { key: "left", head: say("visitors.left"), amount: ({ left }) => left, strong: true },
+  {
+    key: "refund",
+    head: say("visitors.refund"),
+    act: true,
+    show: ({ ended, left, login }) =>
+      ended &&
+      left > 0 && (
+        <Allowed to="money.correct">
+          <Anchor component={Link} href={`/admin/refunds/leavers?q=${login}`} size="sm">
+            {say("visitors.refund")}
+          </Anchor>
+        </Allowed>
+      ),
+  },
+];
+
+export function VisitorsPage() {
+  const { say, money } = useWords();
+  const { filter, sort } = useTableView();
+  const query = {
+    search: toSearch(filter),
+    sort: `${sort?.down === false ? "" : "-"}${sort?.key === "endsAt" ? "endsAt" : "left"}`,
+  } as const;
+  const fetchPage = (after?: string) =>
+    callApi("GET /api/v1/visitors", { query: { ...query, ...omitUndefined({ after }) } });
+  const { data, error, fetchNextPage, hasNextPage } = usePages(
+    derivedKey("GET /api/v1/visitors", query),
+    fetchPage,
+  );
+  const { owed, total } = data?.pages[0] ?? {};
+  return (
+    <>
+      <PageHead
+        title={say("admin.page.visitors")}
+        hint={owed ? say("visitors.owed", { amount: money(owed) }) : say("visitors.hint")}
+      />
+      <ProblemNotice error={error} />
+      <DataTable
+        name={say("admin.page.visitors")}
+        columns={buildColumns}
+        rows={data?.pages.flatMap(({ visitors }) => visitors)}
+        keyOf={({ id }) => id}
+        empty={{ title: say("visitors.none"), hint: null }}
+        partial={{
+          all: async () => (await fetchAllPages(fetchPage)).flatMap(({ visitors }) => visitors),
+          more: hasNextPage ? () => void fetchNextPage() : undefined,
+          total,
+        }}
+      />
+    </>
+  );
+}
