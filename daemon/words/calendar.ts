@@ -15,15 +15,12 @@ import {
   periodOn,
 } from "../domain/calendar.ts";
 import { assumesSummer, isYearly, withAssumedSummer } from "../domain/closures.ts";
-import type { Hours } from "../domain/limits/opening-hours.ts";
 import { termKindOf } from "../domain/term-kind.ts";
-import { dayMs } from "../domain/time-units.ts";
 import { dateFormat } from "./format.ts";
+import { toTime } from "./opening-hours.ts";
 import { type Language, say } from "./say.ts";
 
 export {
-  hoursOfSite,
-  isPlaceOpen,
   maxClosures,
   maxTerms,
   presetCalendar,
@@ -38,17 +35,19 @@ export {
   splitByMonth,
 } from "../domain/calendar.ts";
 export { holidayRegions, isClosedOn, isYearly, withAssumedSummer } from "../domain/closures.ts";
-export { isWithinHours, toLocalTime } from "../domain/limits/opening-hours.ts";
+export {
+  formatHoursOn,
+  formatTimeOfDay,
+  formatWeekday,
+  hoursOfSite,
+  isPlaceOpen,
+  isWithinHours,
+  listHoursOn,
+  toLocalTime,
+  weekdays,
+} from "./opening-hours.ts";
 
 export { termKindOf } from "../domain/term-kind.ts";
-
-export const weekdays = [1, 2, 3, 4, 5, 6, 7] as const;
-
-const toTime = (date: string): number => daysBetween("1970-01-01", date) * dayMs;
-
-/** Names a day of the week, from 1 for Monday. The year 2001 began on one. */
-export const formatWeekday = (language: Language, day: number, weekday: "short" | "long"): string =>
-  dateFormat(language, { weekday }, "UTC").format(toTime(`2001-01-0${day}`));
 
 /** Names a date, or a day of every year that is given as MM-DD. */
 export function formatCalendarDay(language: Language, day: string): string {
@@ -69,19 +68,6 @@ const formatDays = (language: Language, { from, to }: Period): string =>
         from: formatCalendarDay(language, from),
         to: formatCalendarDay(language, to),
       });
-
-export function formatTimeOfDay(language: Language, time: string): string {
-  const short = time.replace(/^0(?=\d)/, "");
-  return language === "fr" ? short.replace(":00", "\u00a0h").replace(":", "\u00a0h\u00a0") : short;
-}
-
-export const listHoursOn = <Range extends Hours>(hours: readonly Range[], day: number): Range[] =>
-  hours.filter(({ days }) => days?.includes(day) ?? true).sort((a, b) => a.from.localeCompare(b.from));
-
-export const formatHoursOn = (language: Language, hours: readonly Hours[], day: number): string =>
-  listHoursOn(hours, day)
-    .map(({ from, to }) => `${formatTimeOfDay(language, from)} – ${formatTimeOfDay(language, to)}`)
-    .join(", ") || say(language, "calendar.closed");
 
 const describeBridge = (language: Language, span: ChosenSpan, period: Period): string =>
   say(language, `calendar.bridge.${span}`, {

@@ -200,6 +200,7 @@ export function fakeBooks(world: World, readers: Set<(revision: number) => void>
     },
     report: async () => ({ lines: [], total: noSums, unknown: noSums, upTo: world.rows.length }),
     transactions: async () => ({ lines: [], total: noSums, unknown: noSums, upTo: world.rows.length }),
+    paymentSums: async () => ({ lines: [], upTo: world.rows.length }),
     alerts: async () => ({ alerts: [], count: 0, upTo: world.rows.length, at: 0 }),
     deviceAlerts: async () => ({ devices: [], upTo: world.rows.length, at: 0 }),
     journalYear: async (month) => readFromLedger(world, (file) => readJournalYear(file, month)),

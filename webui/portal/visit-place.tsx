@@ -10,7 +10,7 @@ import {
   isWithinHours,
   toLocalTime,
   weekdays,
-} from "../../daemon/words/calendar.ts";
+} from "../../daemon/words/opening-hours.ts";
 import { establishmentQuery } from "../shared/establishment-query.ts";
 import { useWords } from "../shared/words.tsx";
 
