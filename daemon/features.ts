@@ -307,6 +307,7 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
       printers: printerAccess,
       cluster,
       securityLog: logFiles.security,
+      routes: contract,
     }),
     integrations: integrations.start(core),
     leases: leases.start(),

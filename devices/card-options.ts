@@ -34,27 +34,31 @@ const sharedOptions = {
 /** Builds a reader's options schema from the shared options and its own. */
 export const readerOptions = <S extends z.ZodRawShape>(ownOptions: S) =>
   z.strictObject({ ...sharedOptions, ...ownOptions }).superRefine((options, context) => {
-    for (const [path, message] of findContradictions(options as unknown as CardRules))
-      context.addIssue({ code: "custom", path: [path], message });
+    for (const [path, problem] of findContradictions(options as unknown as CardRules))
+      context.addIssue({ code: "custom", path: [path], message: contradictions[problem] });
   });
 
-/** Returns why a reader's rules are invalid, or undefined if they are valid. */
-export function findCardFormProblem(form: object): string | undefined {
-  const [issue] = readerOptions({}).safeParse(form).error?.issues ?? [];
-  return issue && `${issue.path.join(".")} ${issue.message}`;
+/** What the check of a settings file says of rules that contradict each other. */
+const contradictions = {
+  lengths: "cannot be more than most",
+  text: "text is no number: it cannot be reversed, cut or written in another way",
+  bits: "must say how many bits the reader means (32 for a four-byte chip): decimal digits do not show leading zeros",
+  bytes: "must be whole bytes (a multiple of 8) to be reversed",
+};
+type Contradiction = keyof typeof contradictions;
+export type CardFormProblem = Contradiction | "range";
+
+/** Returns a keyword for why a reader's rules are invalid, or undefined if they are valid. */
+export function findCardFormProblem(form: object): CardFormProblem | undefined {
+  const { data } = z.strictObject(sharedOptions).safeParse(form);
+  return data ? [...findContradictions(data as CardRules)][0]?.[1] : "range";
 }
 
-function* findContradictions(rules: CardRules): Iterable<[keyof CardRules, string]> {
+function* findContradictions(rules: CardRules): Iterable<[keyof CardRules, Contradiction]> {
   const { written, bits, reverse, dropParity, keepBits, write, digits, least, most } = rules;
   const changed = reverse || dropParity || [bits, keepBits, write, digits].some((rule) => rule !== undefined);
-  if (least > most) yield ["least", `cannot be more than most (${most})`];
-  if (written === "text" && changed)
-    yield ["written", "text is no number: it cannot be reversed, cut or written in another way"];
-  if (written === "decimal" && (reverse || dropParity) && bits === undefined)
-    yield [
-      "bits",
-      "must say how many bits the reader means (32 for a four-byte chip): decimal digits do not show leading zeros",
-    ];
-  if (reverse && bits !== undefined && bits % 8 !== 0)
-    yield ["bits", "must be whole bytes (a multiple of 8) to be reversed"];
+  if (least > most) yield ["least", "lengths"];
+  if (written === "text" && changed) yield ["written", "text"];
+  if (written === "decimal" && (reverse || dropParity) && bits === undefined) yield ["bits", "bits"];
+  if (reverse && bits !== undefined && bits % 8 !== 0) yield ["bits", "bytes"];
 }

@@ -1,7 +1,7 @@
 // The public interface of `devices/`: the drivers, the device plan built from the settings, and the running
 // devices.
 export { findCardForms } from "./card-format-detection.ts";
-export { findCardFormProblem } from "./card-options.ts";
+export { type CardFormProblem, findCardFormProblem } from "./card-options.ts";
 export type { CashControls, CashPosition, CashReports, CashTaken, Hopper } from "./cash.ts";
 export type {
   CardPayControls,

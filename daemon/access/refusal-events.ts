@@ -68,10 +68,13 @@ export class WatchedRequest {
     }
   }
 
-  recordRefusal(reason: string): void {
+  /** `owner` is the person who lacks the right, if the request was to print their document. */
+  recordRefusal(reason: string, owner?: Requester["user"]): void {
     if (this.#reasons.has(reason)) return;
     this.#reasons.add(reason);
-    this.#record({ ...this.#requester, kind: "right-refused", reason });
+    const { user, by = user?.login } = this.#requester;
+    const onBehalf = owner && owner.id !== user?.id ? { user: owner, by } : {};
+    this.#record({ ...this.#requester, ...onBehalf, kind: "right-refused", reason });
   }
 }
 
@@ -80,11 +83,12 @@ export function recordRefusedCommand(
   record: RecordSecurityEvent,
   command: { readonly name: string; readonly by: Actor },
   reason: RefusalCode,
+  owner?: Requester["user"],
 ): void {
   if (!isRefusalOfRight(reason)) return;
   const request = currentRequest.getStore();
   const place = "printer" in command && typeof command.printer === "string" ? command.printer : undefined;
   const by = command.by.kind === "box" ? undefined : command.by.name;
-  if (request?.isOpen) request.recordRefusal(reason);
+  if (request?.isOpen) request.recordRefusal(reason, owner);
   else record({ kind: "right-refused", way: "box", by, place, what: command.name, reason });
 }

@@ -211,7 +211,7 @@ class DemoSchool {
   #cancel(job: JobId, at: number): void {
     const { past } = this.#parts;
     const by: Actor = { kind: "box", name: past.box };
-    past.must(at, { name: "cancel-job", by, job, reason: "nobody came for it within a day" });
+    past.must(at, { name: "cancel-job", by, job, reason: "retention" });
   }
 
   #accept(

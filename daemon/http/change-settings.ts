@@ -10,7 +10,7 @@ import { trustSetting } from "../settings/server-passwords.ts";
 import type { OutsideAct } from "../state/commands.ts";
 import { type Language, say } from "../words/index.ts";
 import { type SettingText, settingProblem, settingText, settingValueText } from "../words/settings.ts";
-import { refuseFields } from "./error-responses.ts";
+import { refuseFields, type FieldsRefusal } from "./error-responses.ts";
 import { recordOutsideActs } from "./outside-acts.ts";
 
 /** The former version does not start with these in its file, so they wait until no box can fall back to it. */
@@ -35,23 +35,32 @@ export async function changeSettings(
   language: Language,
 ): Promise<Refusal | undefined> {
   const { settings, sharedSettings, accounting, clock, log } = core;
+  const refuseSettings = (errors: FieldsRefusal["errors"]): Refusal =>
+    refuseFields(errors, findSettingLabel(settings.list(), errors[0]?.field, language));
   if (!sharedSettings.isOn && settingsOfLevel4.some((name) => typeof change.values[name] === "string"))
     return refuse("upgrade-under-way");
   const shared = isObserver(core) && !sharedSettings.isOn ? Object.keys(change.values).filter(isShared) : [];
   if (shared.length > 0)
-    return refuseFields(shared.map((field) => ({ field, detail: say(language, "settings.fixed.cluster") })));
+    return refuseSettings(
+      shared.map((field) => ({ field, detail: say(language, "settings.fixed.cluster") })),
+    );
   const before = (change.box ? await sharedSettings.of(change.box) : settings).list();
   const values = withMaskedRestored(change.values, before);
   const [masked] = Object.entries(values).find(([, text]) => text?.includes(credentialsMask)) ?? [];
   if (masked !== undefined)
-    return refuseFields([{ field: masked, detail: settingProblem(language, "type-again", {}) }]);
+    return refuseSettings([{ field: masked, detail: settingProblem(language, "type-again", {}) }]);
   const refused = await settings.change({ ...change, values, accounting, at: clock.now() });
   if (refused?.problems)
-    return refuseFields(refused.problems.map((problem) => toFieldError(language, settings.list(), problem)));
+    return refuseSettings(
+      refused.problems.map((problem) => toFieldError(language, settings.list(), problem)),
+    );
   if (refused)
     return {
       ...refused,
-      with: { ...refused.with, setting: findSettingLabel(settings.list(), refused, language) },
+      with: {
+        ...refused.with,
+        setting: findSettingLabel(settings.list(), refused.with?.["setting"], language),
+      },
     };
   log.info("settings changed", {
     settings: Object.keys(change.values),
@@ -85,11 +94,13 @@ const withMaskedRestored = (
     }),
   );
 
-const findSettingLabel = (all: readonly SettingState[], refused: Refusal, language: Language): string => {
-  const setting = all.find(({ name }) => name === refused.with?.["setting"]);
-  return setting === undefined
-    ? String(refused.with?.["setting"] ?? "")
-    : describeSetting(setting, language).label;
+const findSettingLabel = (
+  all: readonly SettingState[],
+  key: string | number | undefined,
+  language: Language,
+): string => {
+  const setting = all.find(({ name }) => name === key);
+  return setting === undefined ? String(key ?? "") : describeSetting(setting, language).label;
 };
 
 export const isObserver = ({ accounting, box }: Core): boolean =>
@@ -137,9 +148,15 @@ function toFieldError(
       field: setting?.name ?? path,
       detail: why ? settingProblem(language, why.code, why.with ?? {}) : sentence,
     };
-  // An invalid value inside a list setting has no translated error message, so use the message from the
-  // validation schema.
-  if (why.code === "value" && path !== setting.name) return { field: setting.name, detail: sentence };
+  // The schema describes an invalid value inside a list setting only in English.
+  if (why.code === "value" && path !== setting.name)
+    return {
+      field: setting.name,
+      detail:
+        language === "fr"
+          ? say(language, "setting.why.item", { path: path.slice(setting.name.length) })
+          : sentence,
+    };
   const { mustBe } = describeSetting(setting, language);
   const minText = settingValueText(language, setting.entry.kind, why.with?.["least"] ?? "");
   const facts = {

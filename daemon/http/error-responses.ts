@@ -10,14 +10,17 @@ import { faultHttpStatus, faultSentence } from "../words/faults.ts";
 import { type Language, say } from "../words/index.ts";
 import { refusalHttpStatus } from "../words/refusals.ts";
 import { refusalSentence } from "../words/refusal-sentence.ts";
-import { fill } from "../words/say.ts";
+import { fill, isKey } from "../words/say.ts";
 import { unroundedNumber } from "./schemas/shapes.ts";
+import { defined } from "../domain/defined.ts";
 
 export interface Problem {
   readonly type: string;
   readonly title: string;
   readonly status: number;
   readonly detail: string;
+  /** What a page shows, if `detail` names a field or an actor as only the API does. */
+  readonly sentence?: string;
   /**
    * The machine-readable error code: the name of the refusal or fault, or `not-authenticated`,
    * `not-authorized` or `no-such-route`.
@@ -44,11 +47,32 @@ export interface FieldsRefusal extends Refusal {
   readonly errors: NonNullable<Problem["errors"]>;
 }
 
-/** Builds a `bad-input` refusal for several fields. The first field supplies the main message. */
-export const refuseFields = (errors: FieldsRefusal["errors"]): FieldsRefusal => ({
-  ...badInput(errors[0]?.field ?? "", errors[0]?.detail ?? ""),
+/** Builds a `bad-input` refusal for several fields. The first field, which people know as `label`, supplies the main message. */
+export const refuseFields = (errors: FieldsRefusal["errors"], label?: string): FieldsRefusal => ({
+  ...badInput(errors[0]?.field ?? "", errors[0]?.detail ?? "", defined({ label })),
   errors,
 });
+
+/**
+ * Says what is invalid without the API's name for the field, such as `rules.0.when.size`, and without the English of
+ * the HTTP server. Returns undefined if the usual sentence has neither.
+ */
+function rephraseBadInput(language: Language, refusal: Refusal, currency: string): string | undefined {
+  const { field, detail, label } = refusal.with ?? {};
+  // The detail `choice` comes with the title that an administrator gave to a job's field.
+  if (refusal.refused !== "bad-input" || !field || label || detail === "choice" || isKey(`field.${field}`))
+    return undefined;
+  if (field === "request") return say(language, "refused.bad-input");
+  const name = String(field)
+    .split(".")
+    .findLast((part) => !/^\d+$/.test(part));
+  const key = [`field.${name}`, `audit.field.${name}`, `import.field.${name}`].find(isKey) ?? "field.value";
+  return refusalSentence(
+    language,
+    refuse("bad-input", { ...refusal.with, label: fill(language, key, {}) }),
+    currency,
+  );
+}
 
 /**
  * Builds the HTTP error body (application/problem+json) for a refused request, with its status and a message
@@ -59,6 +83,7 @@ export const refusalProblem = (language: Language, refusal: Refusal, { currency,
   title: refusal.refused,
   status: refusalHttpStatus(refusal.refused),
   detail: refusalSentence(language, refusal, currency, zone),
+  ...defined({ sentence: rephraseBadInput(language, refusal, currency) }),
   code: refusal.refused,
   kind: "refusal",
   ...(refusal.with ? { with: refusal.with } : {}),

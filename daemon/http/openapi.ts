@@ -219,6 +219,7 @@ const problemSchema: Schema = {
         ...new Set([...Object.keys(refusals), ...Object.keys(faults), ...Object.keys(accessProblemStatus)]),
       ].sort(),
     },
+    sentence: { type: "string" },
     kind: { type: "string", enum: ["refusal", "fault"] },
     retry: { type: "string", enum: ["now", "later", "never"] },
     with: { type: "object", additionalProperties: { type: ["string", "number"] } },

@@ -1,8 +1,13 @@
 // Looks up the names by which people are shown.
 import type { Core } from "../core.ts";
+import type { Actor } from "../domain/access/actor.ts";
+import type { Refusal } from "../domain/refusal.ts";
 import { defined } from "../domain/defined.ts";
 import { type UserId, uuidTimeOf } from "../domain/ids.ts";
 import { programActorNames } from "../domain/access/role-permissions.ts";
+import { nameActor } from "../words/actors.ts";
+import { type Language, say } from "../words/say.ts";
+import { type Problem, refusalProblem } from "./error-responses.ts";
 
 /**
  * Returns the current name of the person in a ledger row. It returns no name if the row's login was erased or
@@ -38,4 +43,29 @@ export function byNameOf(
 ): { byName?: string } {
   if (by === undefined || programActorNames.has(by)) return {};
   return defined({ byName: findNameByLogin(context, by, at ?? 0) });
+}
+
+/** Names who did something, as the beginning of a sentence. */
+export function nameAuthor(
+  core: Pick<Core, "accounting">,
+  { kind, name }: Actor,
+  at: number,
+  language: Language,
+): string {
+  if (kind === "box") return say(language, "audit.by.box");
+  if (!name) return say(language, "audit.by.erased");
+  const byName = findNameByLogin(core, name, at) ?? name;
+  return kind === "user" ? byName : nameActor(language, { by: name, byName });
+}
+
+/** Builds the problem document of a refusal. If it tells of an actor, such as a till's cashier, pages get their name. */
+export function toNamedProblem(core: Core, refusal: Refusal, language: Language): Problem {
+  const problem = refusalProblem(language, refusal, core);
+  const name = refusal.with?.["by"];
+  if (typeof name !== "string" || name === "") return problem;
+  const by = nameAuthor(core, { kind: "operator", name }, core.clock.now(), language);
+  return {
+    ...problem,
+    sentence: refusalProblem(language, { ...refusal, with: { ...refusal.with, by } }, core).detail,
+  };
 }

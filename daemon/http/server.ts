@@ -41,6 +41,7 @@ import { type PathParams, type Route, type RouteAudience, requiredPermission } f
 import { handleWithSafeguards } from "./safeguards.ts";
 import { discardUnreadBodies } from "./unread-body.ts";
 import type { LanguageOfRequest, WebApp } from "./web-app.ts";
+import { toNamedProblem } from "./person-names.ts";
 
 /**
  * Size limit of a JSON request body. The largest such body is a list of printers. Documents do not count,
@@ -235,7 +236,7 @@ function mountRoute(
       const answer = await (route.document && !route.hasOwnLimit
         ? web.uploads.admit(caller.by.name, request.raw, respond)
         : respond());
-      if (isRefusal(answer)) return sendProblem(reply, refusalProblem(language, answer, context));
+      if (isRefusal(answer)) return sendProblem(reply, toNamedProblem(context, answer, language));
       if (route.file) return sendFile(reply, answer as FileAnswer);
       if (route.lines) return sendLines(reply, answer as Iterable<string>, disconnect.signal);
       return sendJson(reply, await finishInTurns(encodeAnswer(route.answer, answer)));

@@ -240,13 +240,20 @@ async function openAccounting(
   const propose = engine.start({ box, decide, now: () => clock.now(), knowsPast: () => past.isKnown() });
   const access = await openEngineAccess({ ...parts, engine, propose, decide, clock });
   const { store } = engine;
-  const accounting = new BoxAccounting({
+  const accounting: BoxAccounting = new BoxAccounting({
     box,
     replica: access.replica,
     booked: engine.replica,
     now: clock.now,
     propose: access.propose,
-    onRefusal: (command, code) => recordRefusedCommand(parts.recordSecurityEvent, command, code),
+    onRefusal: (command, code) => {
+      const job =
+        command.name === "reserve" && code === "right-missing"
+          ? accounting.query({ name: "job", id: command.job })
+          : undefined;
+      const owner = job?.sender.user && accounting.query({ name: "user", id: job.sender.user });
+      recordRefusedCommand(parts.recordSecurityEvent, command, code, owner);
+    },
     ...(access.offline ? { sleep: clock.sleep } : {}),
     ...(store ? { store } : {}),
     engines: enginesOf(await machine),

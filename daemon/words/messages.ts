@@ -9,6 +9,7 @@ import { type Language, say } from "./index.ts";
 import { purseLabel } from "./purses.ts";
 import { refusalSentence } from "./refusal-sentence.ts";
 import { sizeText } from "./size-change.ts";
+import { isOwnReason } from "../domain/reports/own-reasons.ts";
 
 /**
  * Returns a notification's text. `title` is the document's title, already escaped by the caller as needed.
@@ -154,6 +155,7 @@ function expirySentence(
   title: string,
   zone: string | undefined,
 ): string {
+  if (isOwnReason(String(facts["reason"]))) return say(language, "message.deleted.plain", { title });
   if (facts["reason"] !== undefined)
     return say(language, "message.deleted", { title, reason: String(facts["reason"]) });
   if (facts["until"] !== undefined)

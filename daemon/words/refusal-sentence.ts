@@ -36,6 +36,10 @@ export function refusalSentence(
     ["detail", `detail.${values["detail"]}`],
   ] as const)
     if (isKey(label)) values[name] = fill(language, label, values);
+  if (refusal.refused === "bad-input") {
+    values["field"] = values["label"] ?? values["field"] ?? "";
+    values["detail"] = String(values["detail"]).replace(/\.$/, "");
+  }
   const sentence = fill(language, message?.key ?? "fault.bug", values);
   return refusal.refused === "quota-reached" && facts["renews"] !== undefined
     ? `${sentence} ${fill(language, "way.renews", values)}`

@@ -29,6 +29,8 @@ export function stepSentence(language: Language, step: ReleaseStep, currency: st
 
 /** Returns the suffix of the text that fits a step's facts. */
 function variantOf(code: ReleaseStep["code"], facts: Facts): string {
+  // The step of a rule without a title has the rule's id in its place.
+  if (code === "rule-applies") return facts["title"] === facts["rule"] ? "untitled" : "";
   if (code === "right-missing") return facts["never"] ? "never" : facts["group"] ? "no" : "";
   if (code === "account-limit-reached")
     return facts["here"] === undefined && facts["missing"] ? "missing" : "";

@@ -77,7 +77,7 @@ test("an auditor reads each change as a sentence, filters, pages and exports the
     "ada a modifié le compte de hugo. | Rôles : aucun → Caissier",
   ]);
   const [setting, ...others] = await readTexts(audrey, "changes?by=ada&thing=boxes");
-  assert.match(setting ?? "", /^ada changed the setting “[^.]+”\. \| \w+ → error$/);
+  assert.match(setting ?? "", /^ada changed the setting “[^.]+”\. \| [\w ]+ → Errors$/);
   assert.deepEqual(others, []);
 
   const { entries } = await readPage(audrey, "changes?limit=1000");
@@ -139,10 +139,10 @@ test("denied requests are logged with caller, address and action, for an auditor
   const { entries } = await readPage(ulla, "sign-ins?outcome=failed");
   const how = "Web pages or API · signed-in browser";
   assert.deepEqual(entries.slice(0, 4).map(toText), [
-    "Not allowed: The key “lists”. | Web pages or API · API key | GET /api/v1/settings | They lack the right.",
-    `Not allowed: sam. | ${how} | GET /api/v1/users/{login} | Not found in their sites or departments.`,
-    `Not allowed: otto. | ${how} | PUT /api/v1/users/{login}/pin | Their rights do not allow it.`,
-    `Not allowed: otto. | ${how} | DELETE /api/v1/queue-tokens/{token} | Their role does not allow it.`,
+    "Not allowed: The key “lists”. | Web pages or API · API key | All settings, each with its description, constraints, value and origin | They lack the right.",
+    `Not allowed: sam. | ${how} | One person | Not found in their sites or departments.`,
+    `Not allowed: otto. | ${how} | Set a user's PIN, asked for after a card or code | Their rights do not allow it.`,
+    `Not allowed: otto. | ${how} | Revoke a personal queue URL | Their role does not allow it.`,
   ]);
   assert.equal(entries[0]?.address, "127.0.0.1");
   const log = await (await ulla("GET", "/log/lines")).text();

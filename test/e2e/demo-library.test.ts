@@ -1,14 +1,11 @@
 // Tests `npm run demo -- --library` through the links, logins and code that it prints.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
-import { once } from "node:events";
-import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import type { Screen } from "../../daemon/terminals/screen.ts";
-import { newDirectory, removeDirectory, until } from "./box-process.ts";
-import { demoTimeoutMs as timeout } from "./demo-run.ts";
+import { until } from "./box-process.ts";
+import { readDemoLink, startDemo, demoTimeoutMs as timeout } from "./demo-run.ts";
 import { cookieOf, requestApi } from "../daemon/http/api-fixture.ts";
 
 /** Inserts 2.00 at the kiosk, makes six copies and leaves. Returns the receipt. */
@@ -39,26 +36,9 @@ async function photocopy(kioskLink: string) {
 }
 
 test("the demo library is set up for patrons, visitors and photocopies", { timeout }, async (t) => {
-  const directory = await newDirectory();
-  const { NODE_TEST_CONTEXT: _outer, ...env } = process.env;
-  const demo = spawn(process.execPath, [join(import.meta.dirname, "../../daemon/demo.ts"), "--library"], {
-    env: { ...env, TMPDIR: directory },
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  const exited = once(demo, "exit");
-  t.after(async () => {
-    demo.kill("SIGINT");
-    await exited;
-    await removeDirectory(directory);
-  });
-  let output = "";
-  for await (const line of createInterface({ input: demo.stdout })) {
-    output += `${line}\n`;
-    if (line.startsWith("Its queue is")) break;
-  }
+  const output = await startDemo(t, "--library");
   const signIn = async (page: string) => {
-    const [, link = "", login, password] =
-      new RegExp(`^ +${page} +(\\S+) +\\((\\S+), (\\S+)\\)`, "m").exec(output) ?? assert.fail(output);
+    const { link, login, password } = readDemoLink(output, page);
     const url = new URL(link).origin;
     const cookie = cookieOf(
       await requestApi({ url }, "POST", "/api/v1/session", { body: { login, password } }),

@@ -22,3 +22,4 @@ export function headOf(): { viewport: string; touchIcon: string; language: strin
 export function shownMessages(): Promise<string[]>;
 export function draggedFile(file: { name: string; text: string }): object;
 export function countElements(): { elements: number; choices: number };
+export const shownLines: () => string[];

@@ -8,7 +8,7 @@ const emptyLog = { newestFirst: async function* () {}, oldest: async () => undef
 
 export const settingsWithoutFile: Pick<
   BoxParts,
-  "settings" | "sharedSettings" | "restart" | "logFiles" | "securityLog" | "raftProgress"
+  "settings" | "sharedSettings" | "restart" | "logFiles" | "securityLog" | "routes" | "raftProgress"
 > = {
   settings: new BoxSettings(
     { data: "nowhere", flags: {}, judge: () => [] },
@@ -19,5 +19,6 @@ export const settingsWithoutFile: Pick<
   restart: () => undefined,
   logFiles: { ...emptyLog, general: emptyLog },
   securityLog: emptyLog,
+  routes: {},
   raftProgress: async () => undefined,
 };

@@ -30,7 +30,7 @@ export const firstRunShots: readonly Shot[] = [
     as: "new-box",
     see: async (seen) => {
       await waitForHeading(seen, seen.say("first-run.place"));
-      await seen.page.getByLabel(seen.say("establishment.name")).fill("Collège des Trois-Rives");
+      await seen.page.getByLabel(seen.say("establishment.name")).fill("Les Trois-Rives");
     },
     last: clickNext,
   },

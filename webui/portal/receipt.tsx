@@ -50,8 +50,7 @@ function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
     login,
     title,
     printer,
-    by,
-    byName = by,
+    byName,
     reason,
     total,
     owed,
@@ -68,7 +67,7 @@ function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
     [say("portal.receipt.at"), date(at)],
     [say("portal.receipt.for"), name === login ? name : `${name} (${login})`],
     [say("portal.receipt.what"), description.filter((part) => part !== undefined).join(" · ")],
-    ...(kind === "top-up" ? [[say("portal.receipt.by"), byName] as [string, string]] : []),
+    ...(kind === "top-up" && byName ? [[say("portal.receipt.by"), byName] as [string, string]] : []),
   ];
   const sums: [string, number][] = [
     ...(vat

@@ -19,8 +19,8 @@ export class Problem extends Error {
     detail,
     ...rest
   }: Pick<Problem, "code" | "status"> &
-    Partial<Pick<Problem, "with" | "errors">> & { readonly detail: string }) {
-    super(detail);
+    Partial<Pick<Problem, "with" | "errors">> & { readonly detail: string; readonly sentence?: string }) {
+    super(rest.sentence ?? detail);
     this.code = code;
     this.status = status;
     this.with = rest.with ?? {};

@@ -7,6 +7,9 @@ import { optionLabel, optionValueLabel } from "../../daemon/words/option-labels.
 import { findPaperName } from "../../daemon/words/size-prices.ts";
 import { useWords, type Words } from "./words.tsx";
 
+/** The line of a rule without a title holds the id that the console drew for the rule. */
+const ruleId = /^[\da-f]{32}$/;
+
 const unitSymbols = { area: "m²", length: "m" } as const;
 
 const formatFactor = (language: Language, permille: number): string[] =>
@@ -36,7 +39,12 @@ function describeLine({ say, money, language }: Words, line: PriceLineView): str
   ].join(" × ");
   if (line.offered !== undefined) return say("portal.line.offered", { n: line.offered, amount });
   if (group !== undefined)
-    return say("portal.line.group", { group, price, total: money(unitPrice + line.amount), amount });
+    return say(`portal.line.${ruleId.test(group) ? "rule" : "group"}`, {
+      group,
+      price,
+      total: money(unitPrice + line.amount),
+      amount,
+    });
   if (paperType !== undefined)
     return say("portal.line.paper-type", {
       paper: optionValueLabel(language, "paperType", paperType),

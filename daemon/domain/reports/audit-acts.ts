@@ -173,7 +173,7 @@ export const auditActs = {
   "retention changed": { thing: "data" },
   "report mail set": { thing: "data", detail: "text" },
   "report mail removed": { thing: "data" },
-  "webhook set": { thing: "data", detail: "text" },
+  "webhook set": { thing: "data", detail: "words" },
   "webhook removed": { thing: "data" },
   "request remembered": { thing: "data" },
   "diagnostics downloaded": { thing: "data" },

@@ -90,7 +90,7 @@ export const firstRun = {
   "first-run.pages.wrong": "Enter a number from 1 to 100,000.",
   "first-run.color.wrong": "Enter a number from 0 to the free pages.",
   "first-run.amount.wrong": "Enter an amount, like 0.05.",
-  "first-run.no-color": "No colour for the youngest",
+  "first-run.no-color": "No colour for some groups",
   "first-run.no-color.later": "You'll choose their groups with the list.",
   "first-run.no-color.classes": "Groups without colour",
   "first-run.budget": "Budget per department and year",

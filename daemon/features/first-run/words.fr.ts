@@ -93,7 +93,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.pages.wrong": "Un nombre de 1 à 100 000.",
   "first-run.color.wrong": "Un nombre de 0 au total des pages offertes.",
   "first-run.amount.wrong": "Un montant, par exemple 0,05.",
-  "first-run.no-color": "Pas de couleur pour les plus jeunes",
+  "first-run.no-color": "Pas de couleur pour certains groupes",
   "first-run.no-color.later": "Vous choisirez leurs groupes avec la liste.",
   "first-run.no-color.classes": "Groupes sans couleur",
   "first-run.budget": "Budget par département et par an",

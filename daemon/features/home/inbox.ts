@@ -94,13 +94,16 @@ async function listFindingTasks(context: HomeContext, language: Language, printe
     .map((finding) => ({ kind: "finding", finding, why: explainFinding(language, finding) }));
 }
 
-const shellCommand = /\b(quoin|apt|npm|chmod|sysctl|systemctl) [a-z]| --[a-z]/;
+const shellCommand = /\b(quoin|apt|np[mx]|chmod|\w+ctl) [a-z]| --?[a-z]/;
 
 /**
  * Explains a finding for the console's inbox. Remedies are written for `quoin doctor`, so one that contains a
  * shell command is replaced by a sentence for the console.
  */
-function explainFinding(language: Language, { code, remedy }: FindingView): string {
+export function explainFinding(
+  language: Language,
+  { code, remedy }: Pick<FindingView, "code" | "remedy">,
+): string {
   const key = `home.why.${code}`;
   if (isKey(key)) return fill(language, key, {});
   return shellCommand.test(remedy) ? say(language, "home.why.machine") : remedy;

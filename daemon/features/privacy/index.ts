@@ -16,6 +16,7 @@ import { type PrivacyUpkeepParts, startPrivacyUpkeep } from "./expired-data-clea
 import { Privacy } from "./privacy.ts";
 import type { PrivacyService } from "./service.ts";
 import { eraseFromSettings, eraseFromTestResults } from "./erased-files.ts";
+import { describeChange } from "../reports/index.ts";
 
 export { forgetBackup, rememberBackup } from "./backup-files.ts";
 export { type ErasedList, erasedListFileName, readErasedList, saveErasedList } from "./erasing.ts";
@@ -78,6 +79,10 @@ export async function start(core: StartupCore, needs: PrivacyNeeds): Promise<Pri
     ...core,
     reading: ledger.reading,
     upkeep,
+    describeAct: (row, language) => {
+      const { sentence, details } = describeChange(core, row, language);
+      return [sentence, ...details].join(" · ");
+    },
     pushedAbout: (user) => listPushedAbout(core, user),
     scannerSignInsOf: (user) => scans.evidence.signInsOf(user),
     scansOf: async (user) => [...(await scans.personal.list(user)).scans, ...scans.mailed.partsOf(user)],

@@ -4,7 +4,14 @@ import type { CloudAccess } from "../../domain/jobs/cloud.ts";
 import { userAccount } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
 import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
-import { endOfJob, isMoneyRow, type MoneyRow, type JobRow, type Row } from "../../domain/money/ledger.ts";
+import {
+  endOfJob,
+  isMoneyRow,
+  type MoneyRow,
+  type JobRow,
+  type Row,
+  type AuditRow,
+} from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
 import type { Passkey } from "../../domain/access/passkey.ts";
 import type { Payment } from "../../domain/money/payment.ts";
@@ -25,6 +32,8 @@ import type { Scan, ScannerSignIn } from "../scans/index.ts";
 import { type LongWork, mapInSteps } from "../../domain/long-work.ts";
 import { writeLongJson } from "../../runtime/long-json.ts";
 import type { TaughtName } from "../../domain/jobs/taught-name.ts";
+import { describeStoredReason } from "../../words/stored-reason.ts";
+import { nameActor } from "../../words/actors.ts";
 
 export interface PersonData {
   readonly user: User;
@@ -57,6 +66,8 @@ export interface PersonalDataSettings {
   readonly zone: string;
   /** The time of the export, in ms since 1970. */
   readonly now: number;
+  /** Says who changed what, as the console's list of changes does. */
+  readonly describeAct: (row: AuditRow) => string;
   /** The printers' display titles, by printer name. */
   readonly printerTitles?: Readonly<Record<string, string>>;
 }
@@ -112,7 +123,7 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
   const head = (...names: readonly ("date" | "title" | "what")[]): string[] =>
     names.map((name) => say(language, `privacy.file.${name}`));
   const sections = [
-    renderTable(settings, say(language, "privacy.file.profile"), [], profileOf(user)),
+    renderTable(settings, say(language, "privacy.file.profile"), [], labelProfile(language, user)),
     renderTable(
       settings,
       say(language, "privacy.file.cards"),
@@ -175,6 +186,7 @@ export function* renderPersonalDataPage(data: PersonData, settings: PersonalData
       ? []
       : [[`<p>${escapeHtml(say(language, "privacy.file.cut", { at: date(data.rows[0]?.at) }))}</p>\n`]]),
     ...ledgerTables(data, settings, date),
+    renderTable(settings, say(language, "privacy.file.stored"), [], profileOf(user)),
   ];
   yield `<!doctype html><html lang="${language}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title>
 <style>${style}</style><h1>${escapeHtml(title)}</h1><p>${escapeHtml(say(language, "privacy.file.made", { at: date(now) }))}</p>
@@ -273,6 +285,12 @@ function payingTables(
   ];
 }
 
+/** Lists who the person is, under the labels that the console uses. */
+const labelProfile = (language: Language, user: User): Cells[] =>
+  (["name", "login", "email", "department", "groups", "activities", "site", "comment"] as const)
+    .map((field) => [say(language, `import.field.${field}`), [user[field]].flat().join(", ")])
+    .filter(([, value]) => value !== "");
+
 /** Lists the profile's simple fields under their stored names. */
 const profileOf = (user: User): Cells[] =>
   Object.entries({
@@ -332,19 +350,15 @@ function ledgerTables(
         .map(({ amount, balance = 0 }) => [
           date(row.at),
           say(language, labelOf(row)),
-          row.title ?? row.reason,
-          row.by.name,
+          row.title ?? describeStoredReason(language, row.reason ?? ""),
+          nameActor(language, { by: row.by.name }),
           amountOf(amount),
           amountOf(balance),
         ]),
     );
   const auditRows = rows
     .values()
-    .flatMap((row): Cells[] =>
-      row.kind === "audit"
-        ? [[date(row.at), [row.act, row.detail].filter(Boolean).join(": "), row.reason, row.by.name]]
-        : [],
-    );
+    .flatMap((row): Cells[] => (row.kind === "audit" ? [[date(row.at), settings.describeAct(row)]] : []));
   return [
     renderTable(
       settings,
@@ -358,12 +372,7 @@ function ledgerTables(
       heads("date", "what", "reason", "by", "amount", "balance"),
       moneyRows,
     ),
-    renderTable(
-      settings,
-      say(language, "privacy.file.acts"),
-      heads("date", "what", "reason", "by"),
-      auditRows,
-    ),
+    renderTable(settings, say(language, "privacy.file.acts"), heads("date", "what"), auditRows),
   ];
 }
 

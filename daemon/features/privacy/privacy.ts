@@ -2,7 +2,7 @@
 import type { Accounting } from "../../accounting.ts";
 import type { LedgerReader } from "../../books/index.ts";
 import type { UserId } from "../../domain/ids.ts";
-import type { Actor, Row } from "../../domain/money/ledger.ts";
+import type { Actor, AuditRow, Row } from "../../domain/money/ledger.ts";
 import { daysAfter } from "../../domain/people/personal-data-retention.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Permission } from "../../domain/access/role-permissions.ts";
@@ -29,6 +29,7 @@ export interface PrivacyParts {
   readonly scansOf: (user: UserId) => Promise<readonly Scan[]>;
   /** Lists what SCIM clients have sent about a user. */
   readonly pushedAbout: (user: User) => PersonData["pushed"];
+  readonly describeAct: (row: AuditRow, language: Language) => string;
   readonly currency: string;
   readonly zone: string;
 }
@@ -130,6 +131,7 @@ export class Privacy {
       zone,
       now: clock.now(),
       printerTitles: printerTitles({ accounting }),
+      describeAct: (row) => this.#parts.describeAct(row, language),
     });
     return Buffer.concat(await finishInTurns(encodeInSteps(page)));
   }

@@ -49,6 +49,7 @@ export const privacy = {
   "privacy.file": "Personal data of {name}",
   "privacy.file.made": "Made on {at}.",
   "privacy.file.cut": "The history is too long for this file. What happened before {at} is left out.",
+  "privacy.file.stored": "Advanced: the account as it is stored",
   "privacy.file.profile": "Profile",
   "privacy.file.cards": "Cards",
   "privacy.file.devices": "Devices",

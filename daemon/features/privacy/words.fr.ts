@@ -53,6 +53,7 @@ export const privacy: Translation<typeof english> = {
   "privacy.file": "Données personnelles de {name}",
   "privacy.file.made": "Établi le {at}.",
   "privacy.file.cut": "L'historique est trop long pour ce fichier. Ce qui précède le {at} n'y figure pas.",
+  "privacy.file.stored": "Avancé : le compte tel qu'il est enregistré",
   "privacy.file.profile": "Profil",
   "privacy.file.cards": "Cartes",
   "privacy.file.devices": "Appareils",

@@ -109,7 +109,11 @@ export async function buildReportTable(
       return buildTakingsTable(context, parts, { ...range, ...ownerFilter, ...defined({ after }) });
     const result = await context.books.transactions({ ...range, ...ownerFilter });
     const late = buildLateQuery(result.upTo);
-    return transactionsTable(parts, result, late && (await context.books.lateMovements(late)));
+    return transactionsTable(
+      { ...parts, deviceTills: listDeviceTills(context) },
+      result,
+      late && (await context.books.lateMovements(late)),
+    );
   }
   const sumsQuery = { ...range, only: { ...only, ...(reportUser ? { user: reportUser.id } : {}) } };
   if (name !== "costs")
@@ -242,6 +246,13 @@ async function buildJobTable(
   );
   return isCut ? table : truncateTable(table, limit);
 }
+
+const listDeviceTills = ({ accounting }: Core): Map<string, string> =>
+  new Map(
+    accounting
+      .query({ name: "tills" })
+      .flatMap(({ till }) => (till.automatic && till.title ? [[till.name, till.title]] : [])),
+  );
 
 /** Cuts a table to `limit` rows, for reports that do not sum up the remaining rows. */
 function truncateTable<T extends ReportTable | Refusal>(table: T, limit = Number.MAX_SAFE_INTEGER): T {

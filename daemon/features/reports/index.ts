@@ -5,12 +5,13 @@ import { Overview } from "./overview.ts";
 import { scheduleReportMails } from "./report-mails.ts";
 import type { ReportsNeeds, ReportsService } from "./service.ts";
 
+export { describeChange } from "./audit/change-sentences.ts";
 export { handlers } from "./handlers.ts";
 export type { ReportsService } from "./service.ts";
 
 export function start(
   core: StartupCore,
-  { cluster, unreachableBox, deletions, printers, securityLog }: ReportsNeeds,
+  { cluster, unreachableBox, deletions, printers, securityLog, routes }: ReportsNeeds,
 ): ReportsService {
   if (core.role !== "observer")
     core.shutdown.add("report mails", scheduleReportMails({ ...core, cluster }).stop);
@@ -20,6 +21,7 @@ export function start(
     deletions,
     printers,
     securityLog,
+    routes,
     backgroundFiles: new BackgroundFiles(core),
     overview: new Overview(),
   };

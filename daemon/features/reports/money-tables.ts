@@ -8,12 +8,22 @@ import { type Language, say } from "../../words/say.ts";
 import type { ReportTable, TableParts } from "./table.ts";
 import { suspenseAccount } from "../../domain/ids.ts";
 
+/** The titles of the tills of payment devices, by the names that the box gave them. */
+type DeviceTills = ReadonlyMap<string, string>;
+
 /**
  * Builds the report table of money transactions, grouped by kind. The name of a report line also gives the
  * contra account (the account that the money came from or went to), if that shows where the credit came from.
  */
 export function transactionsTable(
-  { name, language, currency, period, missing = [] }: TableParts,
+  {
+    name,
+    language,
+    currency,
+    period,
+    missing = [],
+    deviceTills,
+  }: TableParts & { readonly deviceTills?: DeviceTills },
   { lines, total, upTo }: ReportResult,
   late: ReportSums = noSums,
 ): ReportTable {
@@ -37,7 +47,11 @@ export function transactionsTable(
       ...(hasBudgets ? [{ head: say(language, "report.column.of-budgets"), kind: "money" as const }] : []),
     ],
     rows: [
-      ...lines.map((line) => ({ key: line.key, name: lineName(language, line.key), values: valuesOf(line) })),
+      ...lines.map((line) => ({
+        key: line.key,
+        name: lineName(language, line.key, deviceTills),
+        values: valuesOf(line),
+      })),
       ...(late.jobs > 0 ? [{ key: "", name: say(language, "report.late"), values: valuesOf(late) }] : []),
     ],
     total: {
@@ -52,7 +66,7 @@ export function transactionsTable(
  * Returns the display name of a line in the transactions report. `key` is the kind of transaction followed by
  * its contra account (the account that the money came from or went to), such as `top-up till.hall`.
  */
-function lineName(language: Language, key: string): string {
+function lineName(language: Language, key: string, deviceTills?: DeviceTills): string {
   if (key === suspenseAccount) return say(language, "report.suspense");
   const [kind = "", contraAccount = ""] = key.split(" ");
   const name = say(language, `money.${kind}` as "money.charge");
@@ -60,7 +74,10 @@ function lineName(language: Language, key: string): string {
   const account = movement && movements[movement].account;
   if (account === undefined || account === "revenue" || account === "adjustments") return name;
   const [, till = ""] = contraAccount.split(".");
-  return `${name} (${say(language, `report.account.${account}`, { till })})`;
+  const device = deviceTills?.get(till);
+  const act =
+    movement === "till-pay-out" ? say(language, device ? "report.change-given" : "money.pay-out") : name;
+  return `${act} (${device ?? say(language, `report.account.${account}`, { till })})`;
 }
 
 export interface StatementLine {

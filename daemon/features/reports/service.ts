@@ -1,6 +1,7 @@
 // The dependencies that the report handlers need in addition to `Core`.
 import type { Cluster } from "../../boxes/cluster.ts";
 import type { Core } from "../../core.ts";
+import type { Route } from "../../http/route.ts";
 import type { BoxLog } from "../../runtime/box-log.ts";
 import type { JobsService } from "../jobs/index.ts";
 import type { BackgroundFiles } from "./background-files.ts";
@@ -12,6 +13,8 @@ export interface ReportsNeeds extends Pick<JobsService, "unreachableBox" | "dele
   readonly cluster: Pick<Cluster, "view">;
   /** The security events in this box's log. */
   readonly securityLog: Pick<BoxLog, "newestFirst">;
+  /** The routes, whose summaries say what a refused request asked for. */
+  readonly routes: Readonly<Record<string, Pick<Route, "summary">>>;
 }
 
 export interface ReportsService extends ReportsNeeds {

@@ -30,6 +30,7 @@ import type { ReportsContext } from "./service.ts";
 import { describePart, toPartsField } from "./timeline-parts.ts";
 import { explainHeldJob, explainPastRefusal } from "./timeline-refusals.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
+import { describeStoredReason } from "../../words/stored-reason.ts";
 
 /** Reads one page of a person's timeline. The first page also has the jobs that wait or print now. */
 export async function readTimeline(
@@ -175,7 +176,7 @@ function buildEndedJobEntry(core: Core, user: User, row: JobRow, language: Langu
     !hasPrinted && expected !== undefined ? say(language, "timeline.spared", { n: expected }) : undefined;
   const reasonText =
     state === "deleted" && reason !== defaultDeletionReason && by?.kind === "operator"
-      ? reason
+      ? describeStoredReason(language, reason ?? "")
       : stopReasonsSentence(language, reason);
   const explanation = [
     describePart(row, language),

@@ -14,6 +14,7 @@ import {
   findCardForms,
   startDevices,
   type UnusedDevice,
+  type CardFormProblem,
 } from "../../../devices/index.ts";
 import type { Accounting } from "../../accounting.ts";
 import type { Core } from "../../core.ts";
@@ -183,7 +184,7 @@ export class BoxDevices implements Terminals {
     return findCardForms(text, isKnown).map((form) => defined(form));
   }
 
-  formProblem(form: CardForm): string | undefined {
+  formProblem(form: CardForm): CardFormProblem | undefined {
     return findCardFormProblem(form);
   }
 

@@ -29,6 +29,7 @@ import { buildScreenView, buildTerminalView } from "./terminal-view.ts";
 import { readCopierTicket, readReceiptKey } from "./walk-up/links.ts";
 import { buildVisitReceipt } from "./walk-up/receipt.ts";
 import { buildWholeReceipt, describeOwnReceipt, giveVoucherByKey } from "./walk-up/whole-visit.ts";
+import { say } from "../../words/index.ts";
 
 type Routes = typeof simulationRoutes;
 
@@ -170,7 +171,8 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     { params, body: { form }, by, language },
   ) => {
     const problem = terminals.formProblem(form);
-    if (problem !== undefined) return refuseFields([{ field: "form", detail: problem }]);
+    if (problem !== undefined)
+      return refuseFields([{ field: "form", detail: say(language, `detail.form-${problem}`) }]);
     const outcome = await accounting.execute({
       name: "set-reader-profile",
       by,

@@ -5,6 +5,7 @@ import type { TerminalName } from "../../domain/ids.ts";
 import type { CardForm } from "../../domain/printers/reader-profile.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import type { Language } from "../../words/index.ts";
+import type { CardFormProblem } from "../../../devices/index.ts";
 
 /** A terminal's screen as text. The box renders it, so that every text client shows the same. */
 export interface Screen {
@@ -63,7 +64,7 @@ export interface Terminals {
   /**
    * Explains why a set of card-number conversion rules is contradictory, or returns undefined if it is not.
    */
-  formProblem(form: CardForm): string | undefined;
+  formProblem(form: CardForm): CardFormProblem | undefined;
   /** Returns the number of cards presented at the terminal so far. */
   cards(terminal: TerminalName): number;
   /**

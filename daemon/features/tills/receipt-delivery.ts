@@ -8,7 +8,7 @@ import { money } from "../../domain/money/money.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { payForms, type TillReceipt } from "../../domain/money/till.ts";
 import type { User } from "../../domain/people/user.ts";
-import { findNameByLogin } from "../../http/person-names.ts";
+import { nameAuthor } from "../../http/person-names.ts";
 import { formatDate, formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { chooseLanguage } from "../../words/offered-languages.ts";
@@ -47,7 +47,7 @@ export async function handOutReceipt(
     amount,
     form,
     at,
-    by: findNameByLogin(core, paid.by, at) ?? paid.by,
+    by: nameAuthor(core, { kind: "operator", name: paid.by }, at, language),
     balance,
     ...defined({ issuer, vat, moreVat: moreVat && [...moreVat] }),
   };

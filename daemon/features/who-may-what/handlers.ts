@@ -24,7 +24,14 @@ import { withVisiblePrinters } from "./rights-row.ts";
 import type { routes } from "./routes.ts";
 import { tryRule } from "./rule-trial.ts";
 import type { LimitsContext } from "./service.ts";
-import { flagCutOffBoxes, toOwnRulesView, toQuotaLineViews, toQuotaView, toRightsRow } from "./views.ts";
+import {
+  flagCutOffBoxes,
+  toOwnRulesView,
+  toQuotaLineViews,
+  toQuotaView,
+  toRightsRow,
+  namePeopleInRules,
+} from "./views.ts";
 
 export const handlers: Handlers<typeof routes, LimitsContext> = {
   // The budgets of departments and activities.
@@ -188,10 +195,11 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
 
   // Print rules, and their simulation on past jobs.
 
-  "GET /api/v1/rules": (core) => ({
-    now: toOwnRulesView(core, core.accounting.query({ name: "rules" })),
-    before: core.accounting.query({ name: "former-rules" }).map((book) => toOwnRulesView(core, book)),
-  }),
+  "GET /api/v1/rules": async (core) => {
+    const now = toOwnRulesView(core, core.accounting.query({ name: "rules" }));
+    const before = core.accounting.query({ name: "former-rules" }).map((book) => toOwnRulesView(core, book));
+    return { now, before, people: await namePeopleInRules(core, now) };
+  },
 
   "POST /api/v1/rules/trial": (core, { body }) => tryRule(core, body.rule),
 

@@ -59,7 +59,7 @@ function buildRuleMails(core: Core, job: Job, { quote, printer }: Reservation): 
       ? [
           {
             to: rule.action.to,
-            subject: say(language, "rule.mail.subject", { rule: rule.title ?? rule.id }),
+            subject: say(language, "rule.mail.subject", { rule: rule.title ?? facts.printer }),
             text: say(language, "rule.mail.text", facts),
             language,
           },

@@ -11,12 +11,13 @@ import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { RuleBook } from "../../domain/limits/print-rule.ts";
 import type { Quota, QuotaLine, QuotaOwner } from "../../domain/limits/quota.ts";
-import { byNameOf } from "../../http/person-names.ts";
+import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
 import type { Language } from "../../words/index.ts";
 import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
 import type { RightsRow } from "./routes/rights.ts";
 import type { RulesView } from "./routes/rules.ts";
 import type { LimitsContext } from "./service.ts";
+import { mapInTurns } from "../../runtime/event-loop.ts";
 
 const toDisplayOwner = ({ accounting }: Core, { kind, name }: QuotaOwner): QuotaOwner => ({
   kind,
@@ -106,4 +107,19 @@ export function toOwnRulesView(core: Core, book: RuleBook | undefined): RulesVie
   const isAuthorKnown = accounting.query({ name: "user-by-login", login: by }) !== undefined;
   const rules = book.rules.filter((rule) => scope.own.hasRule(rule));
   return toRulesView(core, { ...(isAuthorKnown ? book : unsigned), rules });
+}
+
+/** Names the people whom rules apply to, or ask for an approval. */
+export function namePeopleInRules(
+  core: Core,
+  { rules }: RulesView,
+): Promise<{ login: string; name: string }[]> {
+  const logins = rules.flatMap(({ when, action }) => [
+    ...(when.logins ?? []),
+    ...(action.do === "approve" && action.approver.kind === "person" ? [action.approver.name] : []),
+  ]);
+  return mapInTurns([...new Set(logins)], (login) => ({
+    login,
+    name: findNameByLogin(core, login, core.clock.now()) ?? login,
+  }));
 }

@@ -31,6 +31,7 @@ export const portal = {
     one: "{n} copy stapled or punched at {price}: {amount}",
     other: "{n} copies stapled or punched at {price}: {amount}",
   },
+  "portal.line.rule": "At a special price, {price} makes {total}: {amount}",
   "portal.line.group": "For {group}, {price} makes {total}: {amount}",
   "portal.line.offered": { one: "{n} page offered: {amount}", other: "{n} pages offered: {amount}" },
   "portal.line.refunded": "{amount} refunded for pages that didn't print",

@@ -197,7 +197,7 @@ export const problems = {
     "This box has reached its limit for payments today. Use a main box, or try again tomorrow.",
   "refused.box-takes-no-more.left":
     "This box can take {left} more today, out of {most}. For more, use a main box.",
-  "refused.browser-needed": "Sign in to this box in a browser, or use a main box (quoin cluster status).",
+  "refused.browser-needed": "Sign in to this box in a browser, or use a main box.",
   "refused.jobs-wait-here": "Jobs are waiting on this box. Print or delete them first.",
   "refused.jobs-wait-here.counted": {
     one: "{n} job is waiting on this box. Print or delete it first.",
@@ -217,7 +217,7 @@ export const problems = {
   "refused.cluster-none": "This box isn't in a cluster.",
   "refused.cluster-silent": "No box of that cluster answers. Check the network.",
   "refused.etcd-missing":
-    "A main box needs etcd. Run npm run etcd beside Quoin, or name a program with QUOIN_ETCD.",
+    "A main box needs the synchronisation software. To install it, see “Many boxes” in the manual.",
   "refused.join-token-unreadable": "This token is incomplete. Copy the whole line again.",
   "refused.card-needs-secret": "Too many unknown cards. Type your PIN or password.",
   "refused.password-common": "This password is too easy to guess. Try a few unrelated words.",
@@ -352,7 +352,8 @@ export const problems = {
   "detail.scheme": "it begins with one of {known}",
   "detail.host": "the name or address of the printer is missing",
   "detail.no-printer": "there is no printer at this address or port",
-  "detail.other-port": "the usual port is 9100. For another one, first add it to the setting printers.ports",
+  "detail.other-port":
+    "the usual port is 9100. For another one, first add it to the setting “Further ports of printers”",
   "detail.path": "the path is missing or wrong",
   "detail.no-path": "nothing may follow the name and the port",
   "detail.queue": "the name of the queue is missing, as in lpd://192.168.1.20/print",
@@ -423,6 +424,10 @@ export const problems = {
   "field.size": "size",
   "field.terminal": "terminal",
   "field.uri": "address",
+  "field.value": "what you entered",
+  "field.title": "title",
+  "field.port": "port",
+  "field.key": "key",
   "field.vat": "VAT",
 
   "fault.bug": "Something went wrong. Check the credit before trying again, and tell your administrator.",

@@ -34,6 +34,7 @@ export const portal: Translation<typeof english> = {
     one: "{n} exemplaire agrafé ou perforé à {price} : {amount}",
     other: "{n} exemplaires agrafés ou perforés à {price} : {amount}",
   },
+  "portal.line.rule": "Prix particulier, {price} font {total} : {amount}",
   "portal.line.group": "Pour {group}, {price} font {total} : {amount}",
   "portal.line.offered": { one: "{n} page offerte : {amount}", other: "{n} pages offertes : {amount}" },
   "portal.line.refunded": "{amount} remboursés pour les pages non sorties",

@@ -214,7 +214,7 @@ export const problems: Translation<typeof english> = {
   "refused.box-takes-no-more.left":
     "Ce boîtier peut encore encaisser {left} aujourd'hui, sur {most}. Au-delà, utilisez un boîtier principal.",
   "refused.browser-needed":
-    "Connectez-vous à ce boîtier dans un navigateur, ou utilisez un boîtier principal (quoin cluster status).",
+    "Connectez-vous à ce boîtier dans un navigateur, ou utilisez un boîtier principal.",
   "refused.jobs-wait-here":
     "Des impressions attendent sur ce boîtier. Imprimez-les ou supprimez-les d'abord.",
   "refused.jobs-wait-here.counted": {
@@ -236,7 +236,7 @@ export const problems: Translation<typeof english> = {
   "refused.cluster-none": "Ce boîtier ne fait partie d'aucun ensemble.",
   "refused.cluster-silent": "Aucun boîtier de cet ensemble ne répond. Vérifiez le réseau.",
   "refused.etcd-missing":
-    "Un boîtier principal a besoin d'etcd. Lancez npm run etcd à côté de Quoin, ou indiquez un programme avec QUOIN_ETCD.",
+    "Un boîtier principal a besoin du logiciel de synchronisation. Pour l'installer, voyez « Plusieurs boîtiers » dans le manuel.",
   "refused.join-token-unreadable": "Ce jeton est incomplet. Copiez de nouveau la ligne entière.",
   "refused.card-needs-secret": "Trop de cartes inconnues. Tapez votre PIN ou votre mot de passe.",
   "refused.password-common": "Ce mot de passe est trop facile à deviner. Essayez quelques mots sans rapport.",
@@ -393,7 +393,7 @@ export const problems: Translation<typeof english> = {
   "detail.host": "il manque le nom ou l'adresse de l'imprimante",
   "detail.no-printer": "aucune imprimante à cette adresse, ou à ce port",
   "detail.other-port":
-    "le port habituel est 9100. Pour un autre, ajoutez-le d'abord au réglage printers.ports",
+    "le port habituel est 9100. Pour un autre, ajoutez-le d'abord au réglage « Autres ports d'imprimantes »",
   "detail.path": "le chemin manque ou ne convient pas",
   "detail.no-path": "rien ne peut suivre le nom et le port",
   "detail.queue": "il manque le nom de la file, comme dans lpd://192.168.1.20/print",
@@ -465,6 +465,10 @@ export const problems: Translation<typeof english> = {
   "field.size": "taille",
   "field.terminal": "terminal",
   "field.uri": "adresse",
+  "field.value": "valeur saisie",
+  "field.title": "nom affiché",
+  "field.port": "port",
+  "field.key": "clé",
   "field.vat": "TVA",
 
   "fault.bug":

@@ -1,15 +1,16 @@
 // Scans the texts that each kind of place reads for words that belong to schools.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { placeKinds } from "../../../daemon/domain/boxes/place-kind.ts";
-import { catalogues } from "../../../daemon/words/catalogues.ts";
+import { catalogues, catalogueOf } from "../../../daemon/words/catalogues.ts";
 import { settings as englishSettings } from "../../../daemon/words/en/settings.ts";
 import { settings as frenchSettings } from "../../../daemon/words/fr/settings.ts";
-import { fill, isKey, languages } from "../../../daemon/words/index.ts";
+import { fill, isKey, languages, allLanguages } from "../../../daemon/words/index.ts";
+import { contract } from "../../../daemon/contract.ts";
+import { manualParts } from "../../../webui/help/chapters.ts";
+import { findSchoolWords, listWordings } from "./stray-words.ts";
 
-const ofSchools =
-  /(?<![\p{L}-])([ée]l[èe]ve|classe?|enseignant|prof|professeur|scolaire|[ée]cole|lyc[ée]e|collège|pupil|teacher|school|CDI)s?(?![\p{L}-])/iu;
-const ofTeaching = /rentrée|étudiant|student/i;
 /** These name the kinds themselves, or what another system sends: a school's export, a role, a class of CUPS. */
 const mayNameSchools =
   /^place\.(kind|people)\.(school|university)|list-no-pupils$|^affiliation\.|^print-server\.class$/;
@@ -22,15 +23,40 @@ for (const kind of placeKinds.filter((each) => each !== "school"))
       (key) => (!key.includes("@") || key.endsWith(`@${kind}`)) && !mayNameSchools.test(key),
     );
     const texts = [
-      ...languages.flatMap((language) => read.map((key) => catalogues[language][key])),
+      ...allLanguages.flatMap((language) => read.map((key) => catalogueOf(language)[key] ?? "")),
       ...Object.values(frenchSettings),
       ...Object.values(englishSettings),
-    ].map((text) => JSON.stringify(text));
+      ...Object.values(contract).map(({ summary }) => summary),
+    ].flatMap(listWordings);
     assert.deepEqual(
-      texts.filter((text) => ofSchools.test(text) || (kind !== "university" && ofTeaching.test(text))),
+      texts.filter((text) => findSchoolWords(text, kind).length > 0),
       [],
     );
   });
+
+test("the manual's first steps and its chapters for the public have no word of schools", () => {
+  const lines = languages.flatMap((language) =>
+    ["README", "first-run", "console", ...manualParts[0].chapters].flatMap((chapter) =>
+      readFileSync(new URL(`../../../webui/help/${language}/${chapter}.md`, import.meta.url), "utf8").split(
+        "\n",
+      ),
+    ),
+  );
+  assert.deepEqual(
+    lines.filter((line) => findSchoolWords(line, "library").length > 0),
+    [],
+  );
+});
+
+test("the search for words of schools finds them in each language", () => {
+  for (const language of allLanguages)
+    assert.equal(
+      findSchoolWords(fill(language, "budget.each.year@school", {}), "library").length,
+      1,
+      language,
+    );
+  assert.deepEqual(findSchoolWords("Nom de famille des étudiants", "university"), []);
+});
 
 test("a kind's own wording replaces an existing text, and has the same placeholders", () => {
   for (const key of keys.filter((each) => each.includes("@"))) {

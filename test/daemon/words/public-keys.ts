@@ -19,7 +19,7 @@ const daemonSources = [
 ];
 
 /** Public texts whose keys those files do not spell out: those of a two-line display, and some of mails. */
-const alsoPublic = /^pad\.|^mail\.(message|card-added|budget-low|approval|slip|visit)\./;
+const alsoPublic = /^pad\.|^because\.import|^mail\.(message|card-added|budget-low|approval|slip|visit)\./;
 
 /** Those files build some keys from a prefix, under which there are also texts that only operators read. */
 const forOperators = [
@@ -29,7 +29,8 @@ const forOperators = [
   /^printer\.(?!(idle|processing|stopped|unreachable|unknown)$)/,
   /^right\.(?!(print|print-color|copy|copy-color|scan-\w+|i?fax)$)/,
   /^thing\.(?!(activity|visit|account|card|code|document|job|printer|budget|queue|receipt|user|payment|order|scan)$)/,
-  /^field\.(?!(resume-\w+|options|paperType|until|to|purse|address|amount|card|code|file|job|login|name|number|pages|password|pin|printer|reason|size|recipients)$)/,
+  /^field\.(?!(resume-\w+|options|paperType|until|to|purse|address|amount|card|code|file|job|login|name|number|pages|password|pin|printer|reason|size|recipients|value)$)/,
+  /^(audit|import)\.field\./,
   /^detail\.(?!(self|delegation-end|past|finishes-conflict|uncollated-bound|only-offered|yourself|login|name|too-(short|long|small|big|few|many)|positive|most-money|card|digits|missing|whole-number|options|characters|other|page-list)$|scan-|folder-|cloud-|recipient-|mail-(off|missing|large|failed)|fax-|right-)/,
   /^refused\.(update|network|time|till|receipt|backup|restore|month|cluster|join|journal|etcd|recovery|setup|settings?|logo|nesting|panel|run|public|group|slips|test-page|approval)-/,
   /^refused\.(box-(?!cut-off|silent|takes)|copier-(code|counter|profile|trial|not)|account-authorization-failed\.(rule|waiting|voucher|above|groups|unlimited|purses|scans))/,

@@ -2,16 +2,12 @@
 // for nothing that the role may not see.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Page } from "playwright-core";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { say } from "../../../daemon/words/index.ts";
 import { mustRequest } from "../../daemon/http/lesser-roles/school.ts";
 import { openSchool } from "../../manual/school.ts";
 import { needs } from "../../setup/tools.ts";
-import { until } from "../box-process.ts";
 import { openBrowser, openWindow, password, signInDirectly } from "../browser.ts";
-// biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
-import { goTo, linkedPages } from "../in-page.mjs";
+import { walkPages, watchRequests } from "../page-walk.ts";
 
 const scope = { sites: ["north"] };
 const staff = {
@@ -31,41 +27,6 @@ const staff = {
 const commands = (["top-up", "grant", "release", "delete", "why"] as const).map((act) =>
   say("fr", `admin.find.${act}.example`),
 );
-/** Longer than the pages wait after a keystroke before they ask the box. */
-const quietMs = 200;
-
-/** Reduces an address to its kind of page, so that one record of each list is opened, with each of its tabs. */
-function kindOf(address: string): string {
-  const [path = "", search] = address.split("?");
-  const query = new URLSearchParams(search);
-  const record = /(?<=^\/admin\/(?:accounts|groups|departments|activities|sites|printers|budgets)\/).+/;
-  return [path.replace(record, ""), query.get("tab"), query.has("open")].join(" ");
-}
-
-/** Collects a page's forbidden requests. `settle` waits until the page asks for nothing more. */
-function watchRequests(page: Page) {
-  const forbidden = new Set<string>();
-  const pending = new Set<unknown>();
-  let count = 0;
-  page.on("request", (request) => {
-    pending.add(request);
-    count += 1;
-  });
-  page.on("requestfailed", (request) => pending.delete(request));
-  page.on("response", (response) => {
-    pending.delete(response.request());
-    if (response.status() === 403)
-      forbidden.add(`${page.url()} asks for ${response.url()}`.replaceAll(new URL(page.url()).origin, ""));
-  });
-  const settle = () =>
-    until("the page's requests", async () => {
-      const [before, wasIdle] = [count, pending.size === 0];
-      await systemClock.sleep(quietMs);
-      await page.evaluate("new Promise(requestAnimationFrame)");
-      return (wasIdle && count === before) || undefined;
-    });
-  return { forbidden, settle };
-}
 
 test("the console makes no request that the signed-in role may not make", {
   skip: needs("chromium-headless-shell"),
@@ -93,15 +54,10 @@ test("the console makes no request that the signed-in role may not make", {
         await settle();
       }
       await page.keyboard.press("Escape");
-      const addresses = new Map([[kindOf("/admin"), "/admin"]]);
-      for (const address of addresses.values()) {
-        await page.evaluate(goTo, address);
-        await settle();
-        for (const link of await page.evaluate(linkedPages))
-          if (link.startsWith("/admin") && !addresses.has(kindOf(link))) addresses.set(kindOf(link), link);
-      }
-      visit.diagnostic(`${addresses.size} pages`);
-      assert.ok(addresses.size > 1, "the menu leads to other pages");
+      const addresses: string[] = [];
+      for await (const address of walkPages(page, ["/admin"], settle)) addresses.push(address);
+      visit.diagnostic(`${addresses.length} pages`);
+      assert.ok(addresses.length > 1, "the menu leads to other pages");
       assert.deepEqual([...forbidden], []);
       await page.evaluate('fetch("/api/v1/settings").then(({ status }) => status)');
       await settle();

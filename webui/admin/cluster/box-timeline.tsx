@@ -8,6 +8,7 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { IconServer2 } from "@tabler/icons-react";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
+import { describeStoredReason } from "../../../daemon/words/stored-reason.ts";
 
 interface Props {
   readonly box: ClusterBoxView | undefined;
@@ -49,14 +50,17 @@ export function BoxTimeline({ box, status }: Props) {
   );
 }
 
-function listOwnEvents({ say }: Words, { box, status }: Props): BoxEvent[] {
+function listOwnEvents({ say, language }: Words, { box, status }: Props): BoxEvent[] {
   const verified = status?.books.verified;
   const events: [at: number | undefined, sentence: string][] = [
     [status?.startedAt, say("box.event.started", { version: status?.version ?? "" })],
     [verified?.at, say(verified?.ok ? "box.event.verified" : "box.event.unsound")],
     [box?.state === "silent" ? box.seenAt : undefined, say("box.event.seen")],
     [box?.role === "alone" ? undefined : box?.joinedAt, say("box.event.joined")],
-    [box?.removed?.at, say("box.event.removed", { reason: box?.removed?.reason ?? "" })],
+    [
+      box?.removed?.at,
+      say("box.event.removed", { reason: describeStoredReason(language, box?.removed?.reason ?? "") }),
+    ],
   ];
   return events.flatMap(([at, sentence]) => (at === undefined ? [] : [{ id: sentence, at, sentence }]));
 }

@@ -20,6 +20,7 @@ import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
 import { fetchAllPages, usePages } from "../parts/paging.ts";
 import { accountUrl, endedJobUrl } from "../parts/urls.ts";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
 const pageSize = 100;
@@ -151,7 +152,7 @@ function buildColumns({ say, money, date, language }: Words): Column<EntryView>[
     {
       key: "by",
       head: say("admin.statement.by"),
-      text: ({ by, byName = by }) => byName,
+      text: (entry) => nameActor(language, entry),
       cell: ({ by }) => by,
     },
     {

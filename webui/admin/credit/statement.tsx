@@ -9,6 +9,7 @@ import { Hint, LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 const maxRows = 1000;
 
@@ -30,7 +31,7 @@ export function AccountStatement({ of }: { readonly of: string }) {
   );
 }
 
-function buildColumns({ say, money, date, printerName }: Words): Column<StatementRow>[] {
+function buildColumns({ say, money, date, printerName, language }: Words): Column<StatementRow>[] {
   return [
     {
       key: "at",
@@ -67,7 +68,7 @@ function buildColumns({ say, money, date, printerName }: Words): Column<Statemen
     {
       key: "by",
       head: say("admin.statement.by"),
-      text: ({ by, byName = by }) => byName,
+      text: (row) => nameActor(language, row),
       cell: ({ by }) => by,
     },
     {

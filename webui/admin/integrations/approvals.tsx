@@ -14,6 +14,7 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { Link } from "wouter";
 import { Form, FormFoot } from "../../shared/form.tsx";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 export function ApprovalsPage() {
   const { say } = useWords();
@@ -33,7 +34,7 @@ export function ApprovalsPage() {
 }
 
 function ApprovalRequest({ act }: { readonly act: LargeActView }) {
-  const { say, money, moment } = useWords();
+  const { say, money, moment, language } = useWords();
   const { login } = useSession();
   const isOwn = act.by === login;
   const decision = useApiAction("POST /api/v1/approvals/{act}", (approved: boolean) => ({
@@ -49,7 +50,7 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
     <Section title={say(`approval.kind.${act.kind}`)}>
       <Text fw={550}>{act.rule ? <Thresholds {...act.rule} /> : size.join(" · ")}</Text>
       <Group gap={6}>
-        <Text>{act.byName ?? act.by} ·</Text>
+        <Text>{nameActor(language, act)} ·</Text>
         <RelativeTime at={act.at} />
       </Group>
       <Hint role="status">

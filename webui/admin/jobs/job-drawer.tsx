@@ -29,6 +29,7 @@ import { ChargeMove } from "./charge-move.tsx";
 import { formatRefund, JobRefund } from "./job-refund.tsx";
 import { ReleaseJobForm } from "./job-release.tsx";
 import { explainJobState, formatJobNumber, jobStateLabelOf } from "./job-words.ts";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 type JobDetailsView = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
 
@@ -95,7 +96,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
             charged === undefined ? undefined : <ChargeBreakdown key="charged" amount={charged} job={job} />,
           ],
           [say("move.paid-by"), describePayer(words, job)],
-          [say("admin.job.by"), job.byName ?? job.by],
+          [say("admin.job.by"), job.by && nameActor(language, job)],
           [
             say("admin.job.given-back"),
             givenBack === undefined ? undefined : formatRefund({ say, money }, givenBack, job.pagesGivenBack),

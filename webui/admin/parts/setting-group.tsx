@@ -16,6 +16,7 @@ import { type SettingGroupName, settingGroups } from "./setting-groups.ts";
 import { FixedNote, isFixedSetting } from "./setting-input.tsx";
 import { SettingsForm } from "./settings-form.tsx";
 import { toTypedText } from "./setting-lists.ts";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 export function SettingGroup({ group }: { readonly group: SettingGroupName }) {
   const { say } = useWords();
@@ -107,7 +108,10 @@ function SettingRow({ setting, showsScope, editAt }: RowProps) {
           {isFixedSetting(setting) && <FixedNote setting={setting} />}
           {source === "box" &&
             changed?.by &&
-            say("settings.changed.by", { by: changed.byName ?? changed.by, at: when(changed.at) })}
+            say("settings.changed.by", {
+              by: nameActor(words.language, changed, "within"),
+              at: when(changed.at),
+            })}
         </Hint>
       </div>
       {!isFixedSetting(setting) && (

@@ -27,6 +27,7 @@ import { usePages } from "../parts/paging.ts";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { foldParts, JobParts } from "./timeline-parts.tsx";
 import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 /**
  * The first page is short, so that it fits on the screen together with the waiting jobs that the box adds.
@@ -160,7 +161,7 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
     impressions !== undefined && say("person.pages", { n: impressions }),
     printer && printerName(printer),
     heading === undefined && (by === undefined ? sentence : sentence?.replace(/\.$/, "")),
-    by !== undefined && say("timeline.by", { name: entry.byName ?? by }),
+    by !== undefined && say("timeline.by", { name: nameActor(words.language, entry, "within") }),
   ];
   const remedies = <Remedies entry={entry} changeCredit={changeCredit} />;
   const isGone = state === "deleted" || state === "expired";

@@ -14,6 +14,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { tillsQuery } from "./desk.tsx";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 export function ClosingsPage() {
   const { say } = useWords();
@@ -73,7 +74,7 @@ function buildColumns({ say, count, moment, language }: Words): Column<TillLineV
     {
       key: "by",
       head: say("till.cashier"),
-      text: ({ closing, by, byName = by }) => (closing ? "" : byName),
+      text: (line) => (line.closing ? "" : nameActor(language, line)),
       cell: ({ closing, by }) => (closing ? "" : by),
     },
     {

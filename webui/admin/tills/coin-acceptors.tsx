@@ -21,7 +21,7 @@ export function CoinAcceptors({ tills }: { readonly tills: readonly TillView[] }
         <Stack key={till.name} gap={4}>
           <Group justify="space-between">
             <Text size="sm">
-              {[till.title, till.box, say("till.holds", { amount: money(till.held.cash) })].join(" · ")}
+              {[till.title, say("till.holds", { amount: money(till.held.cash) })].join(" · ")}
             </Text>
             <Button
               size="xs"

@@ -23,6 +23,7 @@ import { CountForm, DepositForm } from "./count.tsx";
 import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
+import { nameActor } from "../../../daemon/words/actors.ts";
 
 export const tillsQuery = apiQuery("GET /api/v1/tills");
 
@@ -73,7 +74,7 @@ export function HomeDesk() {
 }
 
 function Desk({ columns }: { readonly columns: number }) {
-  const { say, money, moment } = useWords();
+  const { say, money, moment, language } = useWords();
   const { tills, till, error } = useTills();
   if (!tills) return <LoadError error={error} />;
   if (!till) return <EmptyState title={say("till.none")}>{say("till.none.hint")}</EmptyState>;
@@ -89,7 +90,12 @@ function Desk({ columns }: { readonly columns: number }) {
         <TillPayment till={till} />
         <LastReceipts till={till} />
       </SimpleGrid>
-      <Hint>{say("till.opened.by", { name: till.open.name, at: moment(till.open.at) })}</Hint>
+      <Hint>
+        {say("till.opened.by", {
+          name: nameActor(language, { by: till.open.by, byName: till.open.name }, "within"),
+          at: moment(till.open.at),
+        })}
+      </Hint>
     </>
   );
 }

@@ -56,7 +56,7 @@ export function TillList({ tills }: { readonly tills: readonly TillView[] }) {
           <Text size="sm">
             {[
               till.title,
-              till.box,
+              ...(till.here ? [] : [till.box]),
               say("till.holds", { amount: money(till.held.cash + till.held.cheque + till.held.card) }),
             ].join(" · ")}
           </Text>

@@ -68,7 +68,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
         <Section key={i} title={field.title || say("field.add")}>
           <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
             <TextField
-              label={say("field.title")}
+              label={say("field.question")}
               value={field.title}
               maxLength={maxLengthOf("PUT /api/v1/job-fields", "fields.title")}
               change={(value) =>
@@ -80,7 +80,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
               }
             />
             <TextInput
-              label={say("field.key")}
+              label={say("field.file-key")}
               {...form.getInputProps(`fields.${i}.name`)}
               maxLength={maxLengthOf("PUT /api/v1/job-fields", "fields.name")}
               disabled={!isNew(i)}

@@ -4,12 +4,12 @@ import { Link } from "wouter";
 import { useApiAction } from "../../shared/actions.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
-import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
+import { describeRule, type Rule } from "./rule-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
+import { useRuleWords } from "./use-rule-words.ts";
 
 export function PrinterRules({ printer }: { readonly printer: string }) {
-  const words = useWords();
+  const words = useRuleWords();
   const { say } = words;
   const { data } = useApi("GET /api/v1/rules");
   const { mutate, error } = useApiAction("PUT /api/v1/rules", (rules: readonly Rule[]) => ({
@@ -30,10 +30,7 @@ export function PrinterRules({ printer }: { readonly printer: string }) {
       {!seesAll && <Text c="dimmed">{say("rule.hint.own")}</Text>}
       {seesAll && applicable.length === 0 && <Text c="dimmed">{say("printer.rules.none")}</Text>}
       {applicable.map((rule) => {
-        const sentence = say("rule.sentence", {
-          when: describeConditions(words, rule),
-          act: describeRuleAction(words, rule),
-        });
+        const sentence = describeRule(words, rule);
         return (
           <Group key={rule.id} justify="space-between" wrap="nowrap">
             <Anchor

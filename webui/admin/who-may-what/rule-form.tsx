@@ -14,7 +14,8 @@ import { printersQuery } from "../parts/queries.ts";
 import { type Approver, ApproverFields } from "./rule-approver.tsx";
 import { RuleConditions } from "./rule-conditions.tsx";
 import { RuleTrial } from "./rule-trial.tsx";
-import { describeConditions, describeRuleAction, type Rule, toTitlePattern } from "./rule-words.ts";
+import { describeRule, type Rule, toTitlePattern } from "./rule-words.ts";
+import { useRuleWords } from "./use-rule-words.ts";
 
 const actions = [
   "black",
@@ -40,7 +41,7 @@ interface Props {
 }
 
 export function RuleForm({ rule, isSaving, error, save }: Props) {
-  const words = useWords();
+  const words = useRuleWords();
   const { say } = words;
   const form = useFields({
     title: rule?.title ?? "",
@@ -81,14 +82,7 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
         <CheckboxField label={say("rule.watermark.diagonal")} {...form.bind("isDiagonal")} />
       )}
       {kind === "approve" && <ApproverFields approver={approver} change={form.set("approver")} />}
-      {draft && (
-        <Text role="status">
-          {say("rule.sentence", {
-            when: describeConditions(words, draft),
-            act: describeRuleAction(words, draft),
-          })}
-        </Text>
-      )}
+      {draft && <Text role="status">{describeRule(words, draft)}</Text>}
       {draft && <RuleTrial rule={draft} />}
       <ProblemNotice error={error} />
       <Group>

@@ -34,7 +34,9 @@ function describeFormat({ say }: Pick<Words, "say">, format: string): string {
 }
 
 type Condition = Required<Rule["when"]>;
-type Formats = Pick<Words, "printerName" | "say" | "money">;
+type Formats = Pick<Words, "printerName" | "say" | "money"> & {
+  readonly people?: ReadonlyMap<string, string>;
+};
 
 const joinNames = (_: Formats, names: readonly string[]): string => names.join(", ");
 
@@ -44,7 +46,7 @@ const conditionFormatters: {
 } = {
   groups: joinNames,
   departments: joinNames,
-  logins: joinNames,
+  logins: ({ people }, logins) => logins.map((login) => people?.get(login) ?? login).join(", "),
   queues: ({ say }, names) => say("rule.if.queues", { names: names.join(", ") }),
   printers: ({ say, printerName }, names) =>
     say("rule.if.printers", { names: names.map(printerName).join(", ") }),
@@ -81,7 +83,7 @@ export function describeConditions(words: Formats, { when }: Pick<Rule, "when">)
 
 /** Describes a rule's action in words, with its printer, activity, address, percentage or message. */
 export function describeRuleAction(
-  { say, printerName }: Pick<Words, "say" | "printerName">,
+  { say, printerName, people }: Omit<Formats, "money">,
   { action }: Pick<Rule, "action">,
 ): string {
   switch (action.do) {
@@ -92,7 +94,11 @@ export function describeRuleAction(
       return say("rule.do.activity.at", { name: action.activity });
     case "approve":
       return "name" in action.approver
-        ? say(`rule.do.approve.${action.approver.kind}`, { name: action.approver.name })
+        ? say(`rule.do.approve.${action.approver.kind}`, {
+            name:
+              (action.approver.kind === "person" && people?.get(action.approver.name)) ||
+              action.approver.name,
+          })
         : say(`rule.do.approve.${action.approver.kind}`);
     case "mail":
       return say("rule.do.mail.at", { to: action.to });
@@ -113,3 +119,6 @@ export function describeRuleAction(
       return say(`rule.do.${action.do}`);
   }
 }
+
+export const describeRule = (words: Formats, rule: Rule): string =>
+  words.say("rule.sentence", { when: describeConditions(words, rule), act: describeRuleAction(words, rule) });

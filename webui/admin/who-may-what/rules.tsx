@@ -17,14 +17,16 @@ import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { JobFieldsSection } from "./job-fields.tsx";
 import { RuleForm } from "./rule-form.tsx";
-import { describeConditions, describeRuleAction, type Rule } from "./rule-words.ts";
+import { describeRule, describeRuleAction, type Rule } from "./rule-words.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
+import { nameActor } from "../../../daemon/words/actors.ts";
+import { useRuleWords } from "./use-rule-words.ts";
 
 /** A search field appears above this number of rules. */
 const searchThreshold = 20;
 
 export function RulesPage() {
-  const words = useWords();
+  const words = useRuleWords();
   const { say } = words;
   const [filter, setFilter] = useState("");
   const { data, error } = useApi("GET /api/v1/rules");
@@ -38,7 +40,7 @@ export function RulesPage() {
   const openRule = rules.find(({ id }) => id === aside.open);
   const wanted = foldForSearch(filter).split(" ");
   const found = rules.filter((rule) => {
-    const text = `${rule.title ?? ""} ${describeConditions(words, rule)} ${describeRuleAction(words, rule)}`;
+    const text = `${rule.title ?? ""} ${describeRule(words, rule)}`;
     return wanted.every((word) => foldForSearch(text).includes(word));
   });
   // In a filtered list, a rule would change places with one that the reader cannot see.
@@ -130,7 +132,7 @@ interface CardProps {
 }
 
 function RuleCard({ rule, href, change, up, down }: CardProps) {
-  const words = useWords();
+  const words = useRuleWords();
   const { say } = words;
   const { off, ...enabledRule } = rule;
   const name = rule.title ?? describeRuleAction(words, rule);
@@ -141,12 +143,7 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
           <Anchor component={Link} href={href} c="inherit" fw={550}>
             {name}
           </Anchor>
-          <Hint style={{ overflowWrap: "anywhere" }}>
-            {say("rule.sentence", {
-              when: describeConditions(words, rule),
-              act: describeRuleAction(words, rule),
-            })}
-          </Hint>
+          <Hint style={{ overflowWrap: "anywhere" }}>{describeRule(words, rule)}</Hint>
         </div>
         <Group gap={4} wrap="nowrap">
           <SwitchField
@@ -195,7 +192,7 @@ function RuleHistory({
   readonly versions: readonly RulesView[];
   readonly restore: (version: RulesView) => void;
 }) {
-  const { say, when } = useWords();
+  const { say, when, language } = useWords();
   if (versions.length === 0) return null;
   return (
     <Stack gap={4} mt="lg">
@@ -206,7 +203,7 @@ function RuleHistory({
             {say("rule.version", {
               n: version.rules.length,
               at: version.at === undefined ? "" : when(version.at),
-              by: version.byName ?? version.by ?? "",
+              by: nameActor(language, version, "within"),
             })}
           </Text>
           <Button size="compact-sm" variant="default" onClick={() => restore(version)}>

@@ -59,7 +59,7 @@ export const nightlyBackup = {
   "backup.remedy.folder-missing": "Create the folder there, or choose another one.",
   "backup.remedy.folder-denied": "Give the account the right to write there.",
   "backup.remedy.folder-failed": "Check the file server, or choose another folder.",
-  "backup.remedy.folder-program": "Install it: apt install smbclient",
+  "backup.remedy.folder-program": "Have the package smbclient installed on this machine.",
   "backup.remedy.backup-failed": "Look into the log, then back up again.",
 
   "doctor.backup-failed": "The nightly backup failed: {problem}.",

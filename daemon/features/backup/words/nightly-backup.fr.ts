@@ -63,7 +63,7 @@ export const nightlyBackup: Translation<typeof english> = {
   "backup.remedy.folder-missing": "Créez-y le dossier, ou choisissez-en un autre.",
   "backup.remedy.folder-denied": "Donnez au compte le droit d'y écrire.",
   "backup.remedy.folder-failed": "Vérifiez le serveur de fichiers, ou choisissez un autre dossier.",
-  "backup.remedy.folder-program": "Installez-le : apt install smbclient",
+  "backup.remedy.folder-program": "Faites installer le paquet smbclient sur cette machine.",
   "backup.remedy.backup-failed": "Consultez le journal, puis relancez la sauvegarde.",
 
   "doctor.backup-failed": "La sauvegarde de nuit a échoué : {problem}.",

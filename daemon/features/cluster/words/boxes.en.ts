@@ -67,7 +67,7 @@ export const boxes = {
   "boxes.begin.what": "Accounts, credit, settings and waiting jobs are kept.",
   "boxes.begin.what.main": "This box becomes the first main box.",
   "boxes.begin.what.cut": "After a power cut, it is as before.",
-  "boxes.begin.needs.etcd": "etcd 3.5.14 to 3.6 on this box (npm run etcd).",
+  "boxes.begin.needs.etcd": "The synchronisation software on this box. The help says how to install it.",
   "boxes.begin.needs.address": "An address that the other boxes can reach. The current one usually works.",
   "boxes.begin.takes": "A few seconds, a minute at most. The box restarts.",
   "boxes.begin.waits": "The box is restarting. This page will reload.",
@@ -121,7 +121,8 @@ export const boxes = {
   "boxes.promote": "Make it a main box",
   "boxes.promote.of": "Make {name} a main box",
   "boxes.promote.what": "{name} will keep the ledger too. It can stand in for another main box.",
-  "boxes.promote.needs.etcd": "etcd on {name}, and a fast connection to the other main boxes.",
+  "boxes.promote.needs.etcd":
+    "The synchronisation software on {name}, and a fast connection to the other main boxes.",
   "boxes.promote.needs.place": "A safe place: a main box holds the whole ledger.",
   "boxes.promote.takes": "A minute at most. {name} restarts.",
   "boxes.promote.done": "{name} is restarting and becomes a main box.",

@@ -74,7 +74,8 @@ export const boxes: Translation<typeof english> = {
   "boxes.begin.what": "Comptes, crédit, réglages et impressions en attente sont conservés.",
   "boxes.begin.what.main": "Ce boîtier devient le premier boîtier principal.",
   "boxes.begin.what.cut": "En cas de coupure de courant, il redevient comme avant.",
-  "boxes.begin.needs.etcd": "etcd 3.5.14 à 3.6 sur ce boîtier (npm run etcd).",
+  "boxes.begin.needs.etcd":
+    "Le logiciel de synchronisation sur ce boîtier. L'aide explique comment l'installer.",
   "boxes.begin.needs.address": "Une adresse joignable par les autres boîtiers. L'actuelle suffit en général.",
   "boxes.begin.takes": "Quelques secondes, une minute au plus. Le boîtier redémarre.",
   "boxes.begin.waits": "Le boîtier redémarre. Cette page se rechargera.",
@@ -128,7 +129,8 @@ export const boxes: Translation<typeof english> = {
   "boxes.promote": "En faire un boîtier principal",
   "boxes.promote.of": "Faire de {name} un boîtier principal",
   "boxes.promote.what": "{name} gardera aussi les comptes. Il pourra remplacer un autre boîtier principal.",
-  "boxes.promote.needs.etcd": "etcd sur {name}, et une connexion rapide aux autres boîtiers principaux.",
+  "boxes.promote.needs.etcd":
+    "Le logiciel de synchronisation sur {name}, et une connexion rapide aux autres boîtiers principaux.",
   "boxes.promote.needs.place": "Un endroit sûr : un boîtier principal contient tous les comptes.",
   "boxes.promote.takes": "Une minute au plus. {name} redémarre.",
   "boxes.promote.done": "{name} redémarre et devient un boîtier principal.",

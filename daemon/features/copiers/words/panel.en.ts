@@ -42,7 +42,7 @@ export const panel = {
   "panel.cards.hex": "Hex instead of decimal",
   "panel.cards.hex-reversed": "Hex instead of decimal, reversed",
   "panel.cards.better": "It would be recognised with “{notation}”.",
-  "panel.problem.no-port": "This box has no LDAP port. Set listen.ldaps, then restart it.",
+  "panel.problem.no-port": "This box has no LDAP port. Give it one in the settings, then restart it.",
   "panel.problem.port-closed": "An LDAP port couldn't be opened. Choose another in the settings.",
   "panel.problem.elsewhere": "Another box counts this copier. Its console shows the server and port.",
   "panel.last": "Last request: {outcome}",

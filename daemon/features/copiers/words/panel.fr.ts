@@ -47,7 +47,8 @@ export const panel: Translation<typeof english> = {
   "panel.cards.hex": "Hexa au lieu de décimal",
   "panel.cards.hex-reversed": "Hexa au lieu de décimal, inversé",
   "panel.cards.better": "Elle serait reconnue avec « {notation} ».",
-  "panel.problem.no-port": "Ce boîtier n'a pas de port LDAP. Réglez listen.ldaps, puis redémarrez-le.",
+  "panel.problem.no-port":
+    "Ce boîtier n'a pas de port LDAP. Donnez-lui-en un dans les réglages, puis redémarrez-le.",
   "panel.problem.port-closed":
     "Un port LDAP n'a pas pu être ouvert. Choisissez-en un autre dans les réglages.",
   "panel.problem.elsewhere": "Un autre boîtier compte ce copieur. Sa console indique le serveur et le port.",

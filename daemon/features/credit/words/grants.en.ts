@@ -36,6 +36,7 @@ export const grants = {
   "admin.credit.grant.done": "{amount} given to {name}. Credit: {balance}.",
   "admin.credit.overdraft": "Allowed debt",
   "admin.credit.overdraft.act": "Allow {amount} of debt",
+  "entry.card-sale": "Card sale",
   "entry.grant": "Free credit",
   "entry.grant-ended": "Free credit ended",
 } as const;

@@ -39,6 +39,7 @@ export const grants: Translation<typeof english> = {
   "admin.credit.grant.done": "{amount} offerts à {name}. Crédit : {balance}.",
   "admin.credit.overdraft": "Découvert autorisé",
   "admin.credit.overdraft.act": "Autoriser {amount} de découvert",
+  "entry.card-sale": "Vente de carte",
   "entry.grant": "Dotation",
   "entry.grant-ended": "Fin de dotation",
 };

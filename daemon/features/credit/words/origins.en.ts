@@ -32,8 +32,8 @@ export const origins = {
   "detail.only-offered": "only free credit has a last day",
   "import.why.debt-not-carried": "The debt of {what} is left out. A debt can only be carried over.",
   "cli.help.grant.each": "Give credit once to each person of a group or department",
-  "cli.option.gift-to": "Like group:6A or department:Letters",
-  "cli.usage.gift-to": "“{text}” names no group. Write it like group:6A or department:Letters.",
+  "cli.option.gift-to": "Like group:Workshop or department:Reception",
+  "cli.usage.gift-to": "“{text}” names no group. Write it like group:Workshop or department:Reception.",
   "cli.option.credit-as": "What the list's credit is: paid now, a gift, or a balance from another product",
   "cli.option.guest-credit-as": "Whether the guest paid for the credit (the default) or is given it",
 } as const;

@@ -35,9 +35,9 @@ export const origins: Translation<typeof english> = {
   "detail.only-offered": "seul un crédit offert a un dernier jour",
   "import.why.debt-not-carried": "La dette de {what} est ignorée. Une dette ne peut être que reprise.",
   "cli.help.grant.each": "Offrir une fois du crédit à chaque membre d'un groupe ou d'un service",
-  "cli.option.gift-to": "Comme group:6A ou department:Lettres",
+  "cli.option.gift-to": "Comme group:Atelier ou department:Accueil",
   "cli.usage.gift-to":
-    "« {text} » ne désigne aucun groupe. Écrivez par exemple group:6A ou department:Lettres.",
+    "« {text} » ne désigne aucun groupe. Écrivez par exemple group:Atelier ou department:Accueil.",
   "cli.option.credit-as":
     "Le crédit de la liste est encaissé (taken), offert (offered) ou repris (carried-over)",
   "cli.option.guest-credit-as": "Le crédit de l'invité est encaissé (taken, par défaut) ou offert (offered)",

@@ -58,7 +58,7 @@ export const box: Translation<typeof english> = {
   "doctor.printer-uncalibrated.remedy": "Mettez du papier, puis : quoin printer calibrate {name}",
   "doctor.snmp-anywhere":
     "Votre communauté ou votre utilisateur SNMP part vers toute imprimante ajoutée ou cherchée.",
-  "doctor.snmp-anywhere.remedy": "Indiquez les réseaux des imprimantes dans le réglage snmp.networks.",
+  "doctor.snmp-anywhere.remedy": "Renseignez le réglage « Réseaux des imprimantes ».",
   "doctor.printer-snmp": "{name} ne donne pas tous ses détails : {reason}.",
   "doctor.printer-snmp.remedy": "Vérifiez ses réglages SNMP, sur l'imprimante et dans la console.",
   "doctor.codes-short": {

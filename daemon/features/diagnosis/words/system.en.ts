@@ -50,12 +50,12 @@ export const system = {
   "setting.why.oauth-plain": "OAuth needs encryption. Choose an encrypted connection.",
   "setting.why.type-again":
     "Type it again. The saved password is not sent to another server, or without encryption.",
+  "setting.why.item": "The item {path} is missing or wrong.",
   "setting.why.fixed": "Change this setting in {where}.",
   "setting.why.currency": "The currency stays {currency}: there have been payments.",
   "doctor.proxy-unnamed":
     "Requests from {names} look passed on by a proxy. Everybody behind it counts as one computer.",
-  "doctor.proxy-unnamed.remedy":
-    "Only if it is your own reverse proxy: add it to the setting network.reverseProxies.",
+  "doctor.proxy-unnamed.remedy": "Only if it is your own reverse proxy: add it to “Reverse proxies”.",
   "doctor.proxy-silent":
     "The reverse proxy {name} doesn't say who is asking. Nobody behind it counts as on site.",
   "doctor.proxy-silent.remedy": "Have it send the header X-Forwarded-For.",

@@ -54,12 +54,13 @@ export const system: Translation<typeof english> = {
   "setting.why.oauth-plain": "OAuth demande une connexion chiffrée. Choisissez un chiffrement.",
   "setting.why.type-again":
     "Saisissez-le de nouveau. Le mot de passe enregistré n'est envoyé ni à un autre serveur, ni sans chiffrement.",
+  "setting.why.item": "L'élément {path} manque ou ne convient pas.",
   "setting.why.fixed": "Modifiez ce réglage dans {where}.",
   "setting.why.currency": "La devise reste {currency} : il y a déjà eu des paiements.",
   "doctor.proxy-unnamed":
     "Les demandes de {names} semblent relayées par un proxy. Tous ses clients comptent pour un seul ordinateur.",
   "doctor.proxy-unnamed.remedy":
-    "Seulement si c'est votre proxy inverse : ajoutez-le au réglage network.reverseProxies.",
+    "Seulement si c'est votre proxy inverse : ajoutez-le au réglage « Proxys inverses ».",
   "doctor.proxy-silent":
     "Le proxy inverse {name} ne dit pas d'où viennent les demandes. Aucun de ses clients ne compte comme sur place.",
   "doctor.proxy-silent.remedy": "Faites-lui envoyer l'en-tête X-Forwarded-For.",

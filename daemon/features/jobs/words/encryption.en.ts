@@ -15,7 +15,8 @@ export const encryption = {
   "plain.last": "Last job",
   "plain.close.hint":
     "Linux switches to encryption by itself. Other computers may need the printer added again. LPD and port 9100 have their own settings.",
-  "setting.why.no-tls": "This box has no encrypted printing yet. Restart it with --https first.",
+  "setting.why.no-tls":
+    "This box has no encrypted printing yet. First set “Pages and API, with TLS”, then restart.",
   "cli.help.plain-printing": "Printing without encryption",
   "cli.help.plain-printing.list": "Show who still prints without encryption",
   "cli.help.plain-printing.close": "Refuse unencrypted IPP at this box",

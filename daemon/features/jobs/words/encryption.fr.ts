@@ -18,7 +18,8 @@ export const encryption: Translation<typeof english> = {
   "plain.last": "Dernière",
   "plain.close.hint":
     "Linux passe seul au chiffrement. Ailleurs, il faudra peut-être réinstaller l'imprimante. LPD et le port 9100 ont leurs propres réglages.",
-  "setting.why.no-tls": "Ce boîtier ne chiffre pas encore l'impression. Redémarrez-le d'abord avec --https.",
+  "setting.why.no-tls":
+    "Ce boîtier ne chiffre pas encore l'impression. Réglez d'abord « Pages et API, avec TLS », puis redémarrez.",
   "cli.help.plain-printing": "L'impression sans chiffrement",
   "cli.help.plain-printing.list": "Voir qui imprime encore sans chiffrement",
   "cli.help.plain-printing.close": "Refuser l'IPP non chiffré sur ce boîtier",

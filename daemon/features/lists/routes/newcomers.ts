@@ -44,8 +44,8 @@ export const newcomerRoutes = defineRoutes("people", {
   },
   "GET /api/v1/users/{login}/missing-groups": {
     summary: {
-      en: "Suggested groups for a user: those shared by 90 % of their class or department, if the user is in none of them",
-      fr: "Les groupes suggérés pour une personne : ceux de 90 % de sa classe ou de son département, si elle n'est dans aucun",
+      en: "Suggested groups for a user: those shared by 90 % of their department, if the user is in none of them",
+      fr: "Les groupes suggérés pour une personne : ceux de 90 % de son département, si elle n'est dans aucun",
     },
     who: "operator",
     permission: "people.see",

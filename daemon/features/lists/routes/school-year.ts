@@ -94,8 +94,8 @@ const result = z
 export const schoolYearRoutes = defineRoutes("people", {
   "POST /api/v1/school-year/preview": {
     summary: {
-      en: "Preview a new school year from a list, with totals before and after",
-      fr: "Prévisualiser une rentrée à partir d'une liste, avec les totaux avant et après",
+      en: "Preview a new year from a list, with totals before and after",
+      fr: "Prévisualiser une nouvelle année à partir d'une liste, avec les totaux avant et après",
     },
     who: "operator",
     permission: "local.change",
@@ -106,8 +106,8 @@ export const schoolYearRoutes = defineRoutes("people", {
   },
   "POST /api/v1/school-year": {
     summary: {
-      en: "Start a new school year from a list. `DELETE /api/v1/imports/{import}` undoes it",
-      fr: "Faire la rentrée à partir d'une liste. `DELETE /api/v1/imports/{import}` l'annule",
+      en: "Start a new year from a list. `DELETE /api/v1/imports/{import}` undoes it",
+      fr: "Commencer une nouvelle année à partir d'une liste. `DELETE /api/v1/imports/{import}` l'annule",
     },
     who: "operator",
     permission: "local.change",

@@ -38,7 +38,7 @@ export const listReading = {
   "import.check.namesake": "Namesakes",
   "import.check.namesake.hint": "Each gets an account of their own.",
   "import.check.by-name": "Found by name alone",
-  "import.check.by-name.hint": "A birth date or a national number would make sure.",
+  "import.check.by-name.hint": "A date of birth or an ID number would settle it.",
   "import.check.choose": "Choose",
   "import.check.new": "A new person",
   "import.check.new-as": "New: {login}",

@@ -42,7 +42,7 @@ export const listReading: Translation<typeof english> = {
   "import.check.namesake": "Homonymes",
   "import.check.namesake.hint": "Chacun reçoit son propre compte.",
   "import.check.by-name": "Personnes retrouvées par leur seul nom",
-  "import.check.by-name.hint": "Une date de naissance ou un INE lèverait le doute.",
+  "import.check.by-name.hint": "Une date de naissance ou un matricule lèverait le doute.",
   "import.check.choose": "Choisir",
   "import.check.new": "Une nouvelle personne",
   "import.check.new-as": "Nouveau : {login}",

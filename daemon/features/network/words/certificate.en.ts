@@ -27,7 +27,7 @@ export const certificate = {
   "detail.cert-locked": "the key has a passphrase: type it too",
   "detail.cert-passphrase": "wrong passphrase",
   "detail.cert-unknown": "one of the files is neither PEM, DER nor PFX",
-  "detail.cert-no-tls": "turn on the encrypted connection first: --https",
+  "detail.cert-no-tls": "turn on the encrypted connection first, with the setting “Pages and API, with TLS”",
   "detail.cert-under-way": "an order is in progress: wait until it is done",
   "detail.acme-directory": "an https:// address, given by the server",
   "detail.acme-email": "an address such as printing@site.example",

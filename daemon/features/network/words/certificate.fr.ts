@@ -30,7 +30,7 @@ export const certificate: Translation<typeof english> = {
   "detail.cert-locked": "la clé a une phrase secrète : tapez-la aussi",
   "detail.cert-passphrase": "phrase secrète incorrecte",
   "detail.cert-unknown": "un des fichiers n'est ni PEM, ni DER, ni PFX",
-  "detail.cert-no-tls": "activez d'abord la connexion chiffrée : --https",
+  "detail.cert-no-tls": "activez d'abord la connexion chiffrée, par le réglage « Pages et API, avec TLS »",
   "detail.cert-under-way": "une commande est en cours : attendez qu'elle se termine",
   "detail.acme-directory": "une adresse en https://, donnée par le serveur",
   "detail.acme-email": "une adresse telle que impression@site.example",

@@ -32,6 +32,7 @@ export const messages = {
     other: "“{title}” expired, and {n} sheets of paper were saved. Send it again to print it.",
   },
   "message.expiring": "“{title}” will be deleted at {at}. Print it before.",
+  "message.deleted.plain": "“{title}” was deleted by the front desk.",
   "message.deleted": "“{title}” was deleted by the front desk: {reason}.",
   "message.budget-low": "The budget of “{name}” has {amount} left. Ask for an allocation before it runs out.",
   "message.owes": "Your pages cost more than your credit. Your next top-up first pays what you owe.",

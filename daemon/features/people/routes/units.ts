@@ -156,8 +156,8 @@ export const unitRoutes = defineRoutes("people", {
   },
   "POST /api/v1/departments/{name}/group": {
     summary: {
-      en: "Get or create the group of a department's people, such as a class",
-      fr: "Obtenir ou créer le groupe des personnes d'un département, une classe par exemple",
+      en: "Get or create the group of a department's people",
+      fr: "Obtenir ou créer le groupe des personnes d'un département",
     },
     who: "operator",
     permission: "local.change",

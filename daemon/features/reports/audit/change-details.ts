@@ -2,22 +2,26 @@
 import type { Core } from "../../../core.ts";
 import { type AuditChange, type AuditValue, auditFields } from "../../../domain/reports/audit-changes.ts";
 import { findActEntry } from "../../../domain/reports/audit-entry.ts";
+import type { PrinterName } from "../../../domain/ids.ts";
 import type { AuditRow } from "../../../domain/money/ledger.ts";
 import { money } from "../../../domain/money/money.ts";
 import { stripUrlCredentials } from "../../../runtime/log.ts";
 import { formatCount, formatMoney, formatPercent, formatWhen } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/say.ts";
 import { findText, translateKeyword } from "./names.ts";
+import { formatCalendarDay } from "../../../words/calendar.ts";
+import { defaultPriceName } from "../../../words/price-names.ts";
+import { settingOptionText } from "../../../words/settings.ts";
+import { printerDisplayName } from "../../../http/printer-titles.ts";
 
-interface Reader extends Pick<Core, "currency" | "zone"> {
+interface Reader extends Pick<Core, "accounting" | "currency" | "zone"> {
   readonly language: Language;
 }
 
-function formatValue(
-  { language, currency, zone }: Reader,
-  kind: (typeof auditFields)[AuditChange["field"]],
-  value: AuditValue | undefined,
-): string {
+type ValueKind = (typeof auditFields)[AuditChange["field"]];
+
+function formatValue(reader: Reader, kind: ValueKind, value: AuditValue | undefined): string {
+  const { language, currency, zone } = reader;
   if (kind === "switch") return say(language, value ? "audit.value.yes" : "audit.value.no");
   if (value === undefined) return say(language, "audit.empty");
   if (kind === "money") return formatMoney(language, money(Number(value)), currency);
@@ -29,10 +33,58 @@ function formatValue(
     const [role, number] = String(value).split(" ");
     return `${number} (${findText(language, `entries.account.${role}`) ?? role})`;
   }
-  const names = [value].flat().map((name) => String(name) || "…");
-  if (kind === "place") return findText(language, `place.kind.${value}`) ?? String(value);
-  if (kind === "tab") return names.map((name) => findText(language, `place.tab.${name}`) ?? name).join(", ");
-  return (kind === "word" ? names.map((word) => translateKeyword(word, language)) : names).join(", ");
+  return [value]
+    .flat()
+    .map((name) => (name === "" ? "…" : formatName(reader, kind, String(name))))
+    .join(", ");
+}
+
+function formatName(reader: Reader, kind: ValueKind, name: string): string {
+  const { language } = reader;
+  switch (kind) {
+    case "place":
+      return findText(language, `place.kind.${name}`) ?? name;
+    case "tab":
+      return findText(language, `place.tab.${name}`) ?? name;
+    case "word":
+      return translateKeyword(name, language);
+    case "language":
+      return name.replace(
+        /^[a-z]{2,3}$/,
+        (code) => new Intl.DisplayNames(language, { type: "language" }).of(code) ?? code,
+      );
+    case "day":
+      return name
+        .replace("..", " – ")
+        .replaceAll(/(?:\d{4}-)?\d\d-\d\d/g, (day) => formatCalendarDay(language, day));
+    case "printer":
+      return printerDisplayName(reader, name as PrinterName);
+    case "price":
+      return name === defaultPriceName ? say(language, "audit.default-price") : name;
+    default:
+      return name;
+  }
+}
+
+function formatSettingValue(language: Language, setting: string, value: string): string {
+  if (value === "true" || value === "false")
+    return translateKeyword(value === "true" ? "yes" : "no", language);
+  return value === "∅" ? say(language, "audit.empty") : settingOptionText(language, setting, value);
+}
+
+/** Describes a detail that the row holds as text. */
+function describeText({ act, subject, detail = "" }: AuditRow, reader: Reader): string[] {
+  const text = stripUrlCredentials(detail);
+  if (act === "setting changed")
+    return [
+      text
+        .split(" → ")
+        .map((value) => formatSettingValue(reader.language, subject, value))
+        .join(" → "),
+    ];
+  if (act === "terminal set") return [formatValue(reader, "printer", text.split(" "))];
+  // Such a printer is no device, and has a driver's name for an address.
+  return act === "printer set" && /^(?:simulated|counted):/.test(text) ? [] : [text];
 }
 
 function formatChange(reader: Reader, { field, before, after }: AuditChange): string {
@@ -71,12 +123,13 @@ function formatRight(part: string, language: Language): string {
   });
 }
 
-function describeDetail(row: AuditRow, language: Language): string[] {
+function describeDetail(row: AuditRow, reader: Reader): string[] {
+  const { language } = reader;
   if (!row.detail) return [];
   const parts = row.detail.split(", ");
   switch (findActEntry(row)?.detail) {
     case "text":
-      return [stripUrlCredentials(row.detail)];
+      return describeText(row, reader);
     case "words":
       return [parts.map((word) => translateKeyword(word, language)).join(", ")];
     case "fields":
@@ -90,5 +143,5 @@ function describeDetail(row: AuditRow, language: Language): string[] {
 
 export const describeAuditDetails = (row: AuditRow, reader: Reader): string[] => [
   ...(row.changes ?? []).map((change) => formatChange(reader, change)),
-  ...describeDetail(row, reader.language),
+  ...describeDetail(row, reader),
 ];

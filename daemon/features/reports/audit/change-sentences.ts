@@ -10,20 +10,21 @@ import {
   listConcerned,
   splitSubject,
 } from "../../../domain/reports/audit-entry.ts";
-import { type PrinterName, userAccount } from "../../../domain/ids.ts";
+import { type PrinterName, userAccount, type TillName } from "../../../domain/ids.ts";
 import type { AuditRow, JobRow, MoneyRow, TillRow } from "../../../domain/money/ledger.ts";
 import { money } from "../../../domain/money/money.ts";
 import { findMovement } from "../../../domain/money/movement.ts";
 import { budgetOwnerOf, budgetAccount } from "../../../domain/limits/purse.ts";
 import { describeSetting } from "../../../http/change-settings.ts";
-import { findNameByLogin, userNameOf } from "../../../http/person-names.ts";
+import { findNameByLogin, userNameOf, nameAuthor } from "../../../http/person-names.ts";
 import { printerDisplayName } from "../../../http/printer-titles.ts";
 import { stripUrlCredentials } from "../../../runtime/log.ts";
-import { formatMoney } from "../../../words/format.ts";
+import { formatMoney, formatMonth } from "../../../words/format.ts";
 import { fill, type Language, say } from "../../../words/say.ts";
 import type { AuditEntry } from "../routes/audit.ts";
 import { describeAuditDetails } from "./change-details.ts";
-import { findText, nameAuthor } from "./names.ts";
+import { findText } from "./names.ts";
+import { describeStoredReason } from "../../../words/stored-reason.ts";
 
 type Sources = Pick<Core, "accounting" | "settings" | "currency" | "zone">;
 type Description = Pick<AuditEntry, "act" | "sentence" | "details">;
@@ -36,6 +37,28 @@ interface Names {
   readonly person: string;
 }
 
+/** Finds the title that people know a thing by. The first word of an act says what kind of thing it concerns. */
+function findTitle(sources: Sources, act: string, name: string): string | undefined {
+  const { accounting } = sources;
+  const [kind] = act.split(" ");
+  switch (kind) {
+    case "printer":
+    case "lease":
+    case "invoice":
+      return printerDisplayName(sources, name.replace(/^copier:/, "") as PrinterName);
+    case "till":
+      return accounting.query({ name: "till", till: name as TillName })?.till.title;
+    case "site":
+    case "group":
+    case "department":
+    case "activity":
+    case "right":
+      return accounting.query({ name: "unit-title", kind: kind === "right" ? "group" : kind, unit: name });
+    default:
+      return undefined;
+  }
+}
+
 /** Names an audit row's subject, where the row holds a keyword, a login or an id for it. */
 function nameSubject(sources: Sources, row: AuditRow, { language, person }: Names): string {
   const { subject } = splitSubject(row);
@@ -43,13 +66,15 @@ function nameSubject(sources: Sources, row: AuditRow, { language, person }: Name
     return subject === defaultPriceName ? say(language, "audit.default-price") : subject;
   const place = findActEntry(row)?.person;
   if (place === "id" || place === "subject" || place === "both") return person;
-  if (row.act.startsWith("printer ")) return printerDisplayName(sources, subject as PrinterName);
+  if (row.act.startsWith("month ")) return formatMonth(language, subject);
   if (row.act === "right set" && subject === "*") return say(language, "audit.everybody-else");
   if (row.act === "approval asked" || row.act === "act approved" || row.act === "act refused")
     return findText(language, `approval.kind.${subject}`) ?? subject;
   const setting =
     row.act === "setting changed" && sources.settings.list().find(({ name }) => name === subject);
-  return setting ? describeSetting(setting, language).label : stripUrlCredentials(subject);
+  return setting
+    ? describeSetting(setting, language).label
+    : findTitle(sources, row.act, subject) || stripUrlCredentials(subject);
 }
 
 function describeAuditRow(sources: Sources, row: AuditRow, names: Names): Description {
@@ -65,7 +90,12 @@ function describeAuditRow(sources: Sources, row: AuditRow, names: Names): Descri
     sentence: isAuditAct(act)
       ? fill(language, `audit.act.${act}`, { by, subject, other })
       : say(language, "audit.unknown-act", { by, act }),
-    details: describeAuditDetails(row, { currency: sources.currency, zone: sources.zone, language }),
+    details: describeAuditDetails(row, {
+      accounting: sources.accounting,
+      currency: sources.currency,
+      zone: sources.zone,
+      language,
+    }),
   };
 }
 
@@ -109,19 +139,19 @@ function describeMoneyRow(
   };
 }
 
-function describeTillRow(
-  { currency }: Sources,
-  { till, legs }: TillRow,
-  { language, by }: Names,
-): Description {
+function describeTillRow(sources: Sources, { till, legs }: TillRow, { language, by }: Names): Description {
   const amount = legs.find(({ account }) => !account.startsWith("till."))?.amount;
   const what = say(language, `till.act.${till.act}`);
   const value = amount
-    ? formatMoney(language, money(till.act === "difference" ? amount : Math.abs(amount)), currency)
+    ? formatMoney(language, money(till.act === "difference" ? amount : Math.abs(amount)), sources.currency)
     : undefined;
   return {
     act: `till ${till.act}`,
-    sentence: say(language, "audit.till", { by, till: till.name, what }),
+    sentence: say(language, "audit.till", {
+      by,
+      till: findTitle(sources, "till", till.name) || till.name,
+      what,
+    }),
     details: value === undefined ? [] : [say(language, "audit.fact", { name: what, value })],
   };
 }
@@ -170,6 +200,8 @@ export function describeChange(sources: Sources, row: ChangeRow, language: Langu
     by: author.kind === "box" ? "" : (author.name ?? ""),
     about,
     ...description,
-    details: reason ? [...details, say(language, "audit.reason", { reason })] : details,
+    details: reason
+      ? [...details, say(language, "audit.reason", { reason: describeStoredReason(language, reason) })]
+      : details,
   };
 }

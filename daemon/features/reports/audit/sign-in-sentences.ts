@@ -1,7 +1,6 @@
 // Turns a security event of the log into a sentence in the reader's language.
-import type { Core } from "../../../core.ts";
 import { defined } from "../../../domain/defined.ts";
-import { findNameByLogin } from "../../../http/person-names.ts";
+import { findNameByLogin, nameAuthor } from "../../../http/person-names.ts";
 import type { LogFileLine } from "../../../runtime/log-line.ts";
 import {
   type SecurityEventKind,
@@ -12,8 +11,11 @@ import {
 import { formatWhen } from "../../../words/format.ts";
 import { fill, type Language, say } from "../../../words/say.ts";
 import type { AuditEntry } from "../routes/audit.ts";
-import { findText, nameAuthor } from "./names.ts";
+import type { ReportsContext } from "../service.ts";
+import { findText } from "./names.ts";
+import { toFullLanguage } from "../../../words/languages.ts";
 
+type Sources = Pick<ReportsContext, "accounting" | "zone" | "routes">;
 type Facts = LogFileLine["facts"];
 
 const isKind = (kind: string): kind is SecurityEventKind => Object.hasOwn(securityEventKinds, kind);
@@ -30,7 +32,15 @@ function explainReason(reason: string, language: Language): string {
   return text === undefined || text.includes("{") ? reason : text;
 }
 
-function listDetails(facts: Facts, zone: string, language: Language): string[] {
+/** Says what was asked for. The log has the name of the route, command or IPP operation. */
+function describeRequest({ routes }: Sources, what: string, language: Language): string | undefined {
+  const summary = routes[what]?.summary[toFullLanguage(language)];
+  return (
+    findText(language, `audit.what.${what}`, `locks.kind.${what}`) ?? summary?.split(/\. | ?[:;] | \(/)[0]
+  );
+}
+
+function listDetails(sources: Sources, facts: Facts, language: Language): string[] {
   const { place, what, reason, until, count } = facts;
   const way = securityWays.find((each) => each === facts["way"]);
   const proof = securityProofs.find((each) => each === facts["proof"]);
@@ -42,14 +52,14 @@ function listDetails(facts: Facts, zone: string, language: Language): string[] {
   return [
     count && say(language, "audit.times", { n: Number(count) }),
     how.filter(Boolean).join(" · "),
-    what && (findText(language, `audit.what.${what}`, `locks.kind.${what}`) ?? what),
+    what && describeRequest(sources, what, language),
     reason && explainReason(reason, language),
-    until && say(language, "audit.until", { at: formatWhen(language, Number(until), zone) }),
+    until && say(language, "audit.until", { at: formatWhen(language, Number(until), sources.zone) }),
   ].flatMap((detail) => detail || []);
 }
 
 export function describeSecurityEvent(
-  core: Pick<Core, "accounting" | "zone">,
+  core: Sources,
   { at, level, event, facts }: LogFileLine,
   language: Language,
 ): Omit<AuditEntry, "id"> {
@@ -66,7 +76,10 @@ export function describeSecurityEvent(
     by: by ?? login ?? "",
     about: login ?? "",
     sentence: isKind(kind) ? fill(language, `audit.event.${kind}`, names) : event,
-    details: listDetails(facts, core.zone, language),
+    details: [
+      ...listDetails(core, facts, language),
+      ...(kind === "right-refused" && by && login ? [say(language, "audit.on-behalf", names)] : []),
+    ],
     ...defined({ address: address || undefined, failed: level === "info" ? undefined : (true as const) }),
   };
 }

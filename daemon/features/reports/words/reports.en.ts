@@ -185,6 +185,7 @@ export const reports = {
   "report.note.environment":
     "A tree makes {sheets} sheets ({source}). A sheet takes {energy} Wh ({ofEnergy}) and {carbon} g of CO₂ ({ofCarbon}).",
   "report.account.cash": "without a till",
+  "report.change-given": "change given",
   "report.account.till": "till {till}",
   "report.account.online": "online",
   "report.account.vouchers": "vouchers",

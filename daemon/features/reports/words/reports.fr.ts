@@ -191,6 +191,7 @@ export const reports: Translation<typeof english> = {
   "report.note.environment":
     "Un arbre donne {sheets} feuilles ({source}). Une feuille demande {energy} Wh ({ofEnergy}) et {carbon} g de CO₂ ({ofCarbon}).",
   "report.account.cash": "sans caisse",
+  "report.change-given": "monnaie rendue",
   "report.account.till": "caisse {till}",
   "report.account.online": "en ligne",
   "report.account.vouchers": "bons",

@@ -3,6 +3,11 @@ export const readers = {
   "thing.reader-profile": "reader profile",
   "field.profile": "reader profile",
   "field.driver": "driver",
+  "detail.form-lengths": "the least length is above the greatest",
+  "detail.form-text": "a text can't be reversed or converted",
+  "detail.form-bits": "say how many bits the reader means, 32 for a four-byte chip",
+  "detail.form-bytes": "to reverse a number, its bits must be a multiple of 8",
+  "detail.form-range": "a length or a number of bits is out of range",
   "field.form": "form of the number",
 
   "card-form.text": "As the reader writes it",

@@ -7,6 +7,11 @@ export const readers: Translation<typeof english> = {
   "thing.reader-profile": "profil lecteur",
   "field.profile": "profil lecteur",
   "field.driver": "pilote",
+  "detail.form-lengths": "la longueur minimale dépasse la maximale",
+  "detail.form-text": "un texte ne peut être ni inversé ni converti",
+  "detail.form-bits": "indiquez le nombre de bits, 32 pour une puce de quatre octets",
+  "detail.form-bytes": "pour inverser, le nombre de bits doit être un multiple de 8",
+  "detail.form-range": "une longueur ou un nombre de bits est hors limites",
   "field.form": "forme du numéro",
 
   "card-form.text": "Comme le lecteur l'écrit",

@@ -36,7 +36,7 @@ export const coins = {
   "doctor.device-cctalk-busy": "{name}: the device at address {problem} stays busy.",
   "doctor.device-cctalk-busy.remedy": "Switch it off and on.",
   "doctor.device-cctalk-locked": "{name}: the device at address {problem} is locked by a PIN.",
-  "doctor.device-cctalk-locked.remedy": "Enter its PIN in the setting devices.cctalkPin.",
+  "doctor.device-cctalk-locked.remedy": "Enter its PIN in the setting “PIN of coin devices”.",
   "doctor.device-cctalk-refuses": "{name}: the device at address {problem} refuses an essential command.",
   "doctor.device-cctalk-refuses.remedy": "Check that the address is that of the right kind of device.",
   "doctor.device-cctalk-no-values":

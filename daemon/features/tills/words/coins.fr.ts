@@ -41,7 +41,7 @@ export const coins: Translation<typeof english> = {
   "doctor.device-cctalk-busy": "{name} : l'appareil à l'adresse {problem} reste occupé.",
   "doctor.device-cctalk-busy.remedy": "Éteignez-le, puis rallumez-le.",
   "doctor.device-cctalk-locked": "{name} : l'appareil à l'adresse {problem} est verrouillé par un PIN.",
-  "doctor.device-cctalk-locked.remedy": "Saisissez son PIN dans le réglage devices.cctalkPin.",
+  "doctor.device-cctalk-locked.remedy": "Saisissez son PIN dans le réglage « PIN des monnayeurs ».",
   "doctor.device-cctalk-refuses":
     "{name} : l'appareil à l'adresse {problem} refuse une commande indispensable.",
   "doctor.device-cctalk-refuses.remedy": "Vérifiez que cette adresse est celle du bon type d'appareil.",

@@ -149,7 +149,12 @@ export const ruleRoutes = defineRoutes("prices", {
     },
     who: "operator",
     permission: "local.change",
-    answer: z.object({ now: rulesView, before: z.array(rulesView) }),
+    answer: z.object({
+      now: rulesView,
+      before: z.array(rulesView),
+      /** The people whom the present rules mention by login. */
+      people: z.array(z.object({ login: z.string(), name: z.string() })),
+    }),
   },
   "PUT /api/v1/rules": {
     summary: {

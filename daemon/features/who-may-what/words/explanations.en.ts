@@ -14,6 +14,7 @@ export const explanations = {
   "step.printer-in-hours": "“{name}” is open at that time.",
   "step.queue-tracked": "Queue “{name}” only records jobs. Only a “never” refuses one.",
   "step.no-rule": "No rule applies.",
+  "step.rule-applies.untitled": "A rule applies: {action}.",
   "step.rule-applies": "Rule “{title}”: {action}.",
   "step.right-default": "{function}: nothing forbids it.",
   "step.right-given": "{function}: allowed for “{group}”.",

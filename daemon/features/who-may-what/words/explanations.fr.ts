@@ -17,6 +17,7 @@ export const explanations: Translation<typeof english> = {
   "step.printer-in-hours": "« {name} » est ouverte à cette heure.",
   "step.queue-tracked": "La file « {name} » compte les impressions. Seul un « jamais » en refuse.",
   "step.no-rule": "Aucune règle ne s'applique.",
+  "step.rule-applies.untitled": "Une règle s'applique : {action}.",
   "step.rule-applies": "Règle « {title} » : {action}.",
   "step.right-default": "{function} : rien ne l'interdit.",
   "step.right-given": "{function} : autorisée pour « {group} ».",

@@ -57,7 +57,15 @@ test("a personal data export includes copies, scans, budgets and approvals, but 
   };
   const data: PersonData = { ...none, user, paying, scans: [scan], rows: [copies] };
   const render = (person: PersonData): string =>
-    [...renderPersonalDataPage(person, { language: "en", currency: "EUR", zone: "UTC", now: at })].join("");
+    [
+      ...renderPersonalDataPage(person, {
+        language: "en",
+        currency: "EUR",
+        zone: "UTC",
+        now: at,
+        describeAct: ({ act }) => act,
+      }),
+    ].join("");
   const file = render(data);
   assert.match(file, /<td>copied<\/td><td>Copies<\/td><td>library<\/td><td>7<\/td><td>€0\.28<\/td>/);
   assert.match(file, /<td>Contract &lt;1&gt;\.pdf<\/td><td>copier<\/td><td>3<\/td>/);

@@ -14,12 +14,13 @@ import { describeConditions, describeRuleAction, type Rule } from "../rule-words
 import classes from "./cards.module.css";
 import { type CardProps, everybody, useOverview } from "./overview.ts";
 import { Sentence, useAsOpened } from "./sentence.tsx";
+import { useRuleWords } from "../use-rule-words.ts";
 
 const toLowerStart = (text: string): string => text.slice(0, 1).toLowerCase() + text.slice(1);
 
 export function RuleSentences({ card, open }: CardProps & { readonly open: (id: string) => void }) {
   const mayChange = usePermissions()("prices.change");
-  const words = useWords();
+  const words = useRuleWords();
   const rules = useOverview().rules.filter(({ id }) => card.rules.includes(id));
   return rules.map((rule) => {
     const { groups: _groups, ...when } = rule.when;

@@ -144,6 +144,7 @@ test("an API key for managing people cannot export an administrator's data or an
   const { accounting, data, user } = await setUp(t);
   const row = { kind: "job", at: 0, title: "Dismissal.pdf", impressions: 1, charged: 0, ended: "completed" };
   const privacy = new Privacy({
+    describeAct: ({ act }) => act,
     accounting,
     data,
     clock,
