@@ -159,6 +159,6 @@ test("a disabled service has no tab in the console, but its URL still opens it",
   const { page } = await consoleOn("/admin/scans");
   const tab = page.getByRole("link", { name: "Numérisations", exact: true });
   await tab.waitFor();
-  await page.getByRole("link", { name: "Historique", exact: true }).click();
+  await page.getByRole("link", { name: "Documents", exact: true }).click();
   await tab.waitFor({ state: "detached" });
 });

@@ -107,12 +107,8 @@ export function Pending({ error, height = 120 }: { readonly error: unknown; read
 }
 
 /** Red alert for a problem that blocks the user and is too long for a status badge. */
-export function ErrorAlert({ role, children }: { readonly role?: "alert"; readonly children: ReactNode }) {
-  return (
-    <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role={role ?? "note"}>
-      {children}
-    </Alert>
-  );
+export function ErrorAlert(props: AlertProps) {
+  return <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="note" {...props} />;
 }
 
 /** Green alert that reports what was done. */

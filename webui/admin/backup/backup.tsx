@@ -1,6 +1,6 @@
 // Backup page: creates and downloads a backup, and offers the restore form beside it.
-import { Alert, Button, Group, List, SimpleGrid, Stack, Text } from "@mantine/core";
-import { IconAlertTriangle, IconCircleCheck, IconDownload } from "@tabler/icons-react";
+import { Alert, Button, List, SimpleGrid, Stack, Text } from "@mantine/core";
+import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { formatBytes } from "../../../daemon/words/format.ts";
@@ -8,9 +8,9 @@ import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
 import { useFields } from "../../shared/fields.ts";
-import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
+import { Form, FormFoot, PasswordField } from "../../shared/form.tsx";
 import { minLengthOf } from "../../shared/limits.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -82,27 +82,16 @@ function BackupForm() {
           {...form.bind("passphrase")}
           autoComplete="new-password"
         />
-        <Group>
-          <SubmitButton variant="default" leftSection={<IconDownload size={18} aria-hidden />}>
-            {say("backup.make")}
-          </SubmitButton>
-        </Group>
+        <FormFoot label={say("backup.make")} variant="default" />
         <div role="status">
           {download.isPending && say("backup.making")}
           {!download.isPending && backup && (
-            <Text span>
-              <IconCircleCheck
-                size={18}
-                color="var(--mantine-color-green-filled)"
-                style={{ verticalAlign: "text-bottom" }}
-                aria-hidden
-              />{" "}
+            <StatusBadge tone="ready">
               {say("backup.made", { file: backup.file, size: formatBytes(language, backup.bytes) })}
-            </Text>
+            </StatusBadge>
           )}
         </div>
       </Form>
-      <ProblemNotice error={download.error} />
     </Section>
   );
 }

@@ -1,16 +1,16 @@
 // Nightly backups: their schedule and the result of the last run.
-import { Alert, Code, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
-import { IconAlertTriangle, IconKey } from "@tabler/icons-react";
+import { Alert, Code, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { IconKey } from "@tabler/icons-react";
 import { useState } from "react";
 import type { NightlyBackupView } from "../../../daemon/features/backup/routes/nightly-backup.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
+import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { maximumOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { ErrorAlert, Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -60,9 +60,9 @@ function BackupStatus({ backup: { plan, running, last, failure } }: { readonly b
     <Stack gap="xs" role="status">
       {running && <StatusBadge tone="waiting">{say("backup.nightly.running")}</StatusBadge>}
       {failure && !running && (
-        <Alert color="red" icon={<IconAlertTriangle aria-hidden />} title={failure.sentence}>
+        <ErrorAlert role="alert" title={failure.sentence}>
           {failure.remedy}
-        </Alert>
+        </ErrorAlert>
       )}
       {last ? (
         <div>
@@ -146,13 +146,11 @@ function ScheduleForm({
         autoComplete="new-password"
       />
       <Text size="sm">{say("backup.nightly.apart")}</Text>
-      <Group>
-        <SubmitButton>{say(plan ? "backup.nightly.save" : "backup.nightly.set")}</SubmitButton>
+      <FormFoot label={say(plan ? "backup.nightly.save" : "backup.nightly.set")}>
         {plan && (
           <ScheduleButtons isRunning={running} isPaused={plan.paused} stopped={() => drawn(undefined)} />
         )}
-      </Group>
-      <ProblemNotice error={save.error} />
+      </FormFoot>
     </Form>
   );
 }

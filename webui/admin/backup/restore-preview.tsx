@@ -1,7 +1,6 @@
 // Preview of an uploaded backup: its contents, and what would be lost by restoring it. The administrator
 // confirms the restore with a name and a password.
-import { Alert, List, Stack, Text } from "@mantine/core";
-import { IconAlertTriangle } from "@tabler/icons-react";
+import { List, Stack, Text } from "@mantine/core";
 import type { RestoreView } from "../../../daemon/features/backup/routes/restore.ts";
 import { formatBytes, formatMoney } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -11,6 +10,7 @@ import { Fingerprint } from "../../shared/fingerprint.tsx";
 import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { ErrorAlert } from "../../shared/states.tsx";
 
 /**
  * Shows an uploaded backup that the box has checked, with the form that restores it. Restoring restarts the
@@ -78,7 +78,7 @@ function RestoreLosses({
   const { say, money, date } = useWords();
   const since = lost.since === undefined ? "" : date(lost.since);
   return (
-    <Alert color="red" icon={<IconAlertTriangle aria-hidden />} title={say("restore.lost")}>
+    <ErrorAlert role="alert" title={say("restore.lost")}>
       <List size="sm" spacing={4}>
         {lost.rows === 0 && <List.Item>{say("restore.lost.nothing")}</List.Item>}
         {lost.rows > 0 && lost.goesOn && (
@@ -109,7 +109,7 @@ function RestoreLosses({
         <List.Item>{say("restore.lost.passwords")}</List.Item>
         <List.Item>{say("restore.lost.aside")}</List.Item>
       </List>
-    </Alert>
+    </ErrorAlert>
   );
 }
 

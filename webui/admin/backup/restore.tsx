@@ -1,6 +1,6 @@
 // Restores a backup in three steps: upload, preview and confirm. It also shows the equivalent shell command.
-import { Alert, Button, FileInput, Group, List, Progress, Skeleton, Stack, Text } from "@mantine/core";
-import { IconAlertTriangle, IconFileImport } from "@tabler/icons-react";
+import { Alert, Button, Group, List, Progress, Skeleton, Stack, Text } from "@mantine/core";
+import { IconFileImport } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useAction } from "../../shared/actions.ts";
@@ -10,13 +10,14 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
-import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
+import { ErrorAlert, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useRestarting } from "../parts/restart.tsx";
 import { Section } from "../parts/section.tsx";
 import { aboutQuery } from "../diagnosis/queries.ts";
 import { BackupPreview } from "./restore-preview.tsx";
 import { useSearchParams } from "wouter";
+import { FileField } from "../parts/file-inputs.tsx";
 
 export function RestoreSection() {
   const { say } = useWords();
@@ -29,17 +30,12 @@ export function RestoreSection() {
     <Stack>
       <Section title={say("backup.restore")}>
         {data?.failure !== undefined && !isRestarting && (
-          <Alert
-            color="red"
-            icon={<IconAlertTriangle aria-hidden />}
-            title={say("restore.failed")}
-            role="alert"
-          >
+          <ErrorAlert title={say("restore.failed")} role="alert">
             {say("restore.failed.why")}
             <Text mt="xs" style={{ overflowWrap: "anywhere" }}>
               {data.failure}
             </Text>
-          </Alert>
+          </ErrorAlert>
         )}
         {since !== undefined && !isRestarting && data !== undefined && data.failure === undefined && (
           <SuccessAlert>{say("restore.done")}</SuccessAlert>
@@ -90,14 +86,10 @@ function BackupUploadForm() {
       gap="sm"
     >
       <Text>{say("backup.restore.what")}</Text>
-      <FileInput
-        clearable
+      <FileField
         label={say("restore.file")}
         description={say("restore.file.hint")}
         placeholder={say("restore.file.choose")}
-        leftSection={<IconFileImport size={18} aria-hidden />}
-        clearButtonProps={{ "aria-label": say("page.close") }}
-        styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
         {...form.getInputProps("file")}
         disabled={sendBackup.isPending}
       />
@@ -117,9 +109,7 @@ function BackupUploadForm() {
         </div>
       )}
       {!sendBackup.isPending && sendBackup.error instanceof UnreachableError ? (
-        <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
-          {say("restore.cut")}
-        </Alert>
+        <ErrorAlert role="alert">{say("restore.cut")}</ErrorAlert>
       ) : (
         <ProblemNotice error={sendBackup.error} />
       )}

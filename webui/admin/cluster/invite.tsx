@@ -1,7 +1,7 @@
 // Invites many boxes at once: the administrator uploads a list of names and places and downloads a file of
 // join tokens. Each token can be revoked.
-import { Button, FileButton, Group, Stack, Text } from "@mantine/core";
-import { IconDownload, IconUpload } from "@tabler/icons-react";
+import { Button, Group, Stack, Text } from "@mantine/core";
+import { IconDownload } from "@tabler/icons-react";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
 import { toCsv } from "../../shared/csv.ts";
@@ -11,6 +11,7 @@ import { Hint, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { uploadList } from "../parts/list-upload.tsx";
 import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
+import { UploadButton } from "../parts/file-inputs.tsx";
 
 type InvitationsResponse = Answer<"POST /api/v1/cluster/invitations">;
 
@@ -26,13 +27,14 @@ export function InvitationsPanel() {
       <Text>{say("boxes.invite.what")}</Text>
       <Text>{say("boxes.invite.what.token")}</Text>
       <Group>
-        <FileButton onChange={(list) => list && upload.mutate(list)} accept=".csv,.txt,.tsv,.xlsx,text/csv">
-          {(props) => (
-            <Button {...props} leftSection={<IconUpload size={18} aria-hidden />} loading={upload.isPending}>
-              {say("boxes.invite.bring")}
-            </Button>
-          )}
-        </FileButton>
+        <UploadButton
+          onChange={(list) => list && upload.mutate(list)}
+          accept=".csv,.txt,.tsv,.xlsx,text/csv"
+          variant="filled"
+          loading={upload.isPending}
+        >
+          {say("boxes.invite.bring")}
+        </UploadButton>
       </Group>
       <ProblemNotice error={upload.error ?? revoke.error} />
       {upload.data && <CreatedInvitations invited={upload.data} />}

@@ -1,6 +1,5 @@
 // Saves all matching log lines as a CSV or text file.
 import { Button, Group } from "@mantine/core";
-import { IconFileText, IconTableDown } from "@tabler/icons-react";
 import type { LogLine } from "../../../daemon/features/diagnosis/routes/log.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl, fetchFromBox, readApiResponse } from "../../shared/api.ts";
@@ -22,7 +21,7 @@ export function LogExportButtons({ wanted }: { readonly wanted: LogFilter }) {
   const words = useWords();
   const { say } = words;
   const { mutate, error, isPending } = useAction(
-    async (format: "csv" | "text") => {
+    async (format: "csv" | "as-text") => {
       const lines = await fetchAllLines(wanted);
       if (format === "csv") downloadCsv("quoin-log.csv", toCsv(words.language, toTable(words, lines)));
       else
@@ -33,24 +32,11 @@ export function LogExportButtons({ wanted }: { readonly wanted: LogFilter }) {
   return (
     <>
       <Group gap="xs">
-        <Button
-          size="xs"
-          variant="default"
-          loading={isPending}
-          leftSection={<IconTableDown size={16} aria-hidden />}
-          onClick={() => mutate("csv")}
-        >
-          {say("log.csv")}
-        </Button>
-        <Button
-          size="xs"
-          variant="default"
-          loading={isPending}
-          leftSection={<IconFileText size={16} aria-hidden />}
-          onClick={() => mutate("text")}
-        >
-          {say("log.as-text")}
-        </Button>
+        {(["csv", "as-text"] as const).map((format) => (
+          <Button key={format} size="xs" variant="default" loading={isPending} onClick={() => mutate(format)}>
+            {say(`log.${format}`)}
+          </Button>
+        ))}
       </Group>
       <ProblemNotice error={error} />
     </>
@@ -72,23 +58,26 @@ const formatFacts = ({ facts }: LogLine): string =>
     .map(([name, fact]) => `${name}=${fact}`)
     .join(" ");
 
-const toTable = ({ say, date }: Words, lines: readonly LogLine[]): string[][] => [
-  [say("admin.statement.at"), say("log.level.head"), say("log.part"), say("log.event"), say("log.facts")],
-  ...lines.map((line) => [
-    date(line.at),
-    say(`log.level.${line.level}`),
-    line.part,
-    line.event,
-    formatFacts(line),
-  ]),
+const toCells = ({ say, date }: Words, line: LogLine): string[] => [
+  date(line.at),
+  say(`log.level.${line.level}`),
+  line.part,
+  line.event,
+  formatFacts(line),
+];
+
+const heads = ["admin.statement.at", "log.level.head", "log.part", "log.event", "log.facts"] as const;
+const toTable = (words: Words, lines: readonly LogLine[]): string[][] => [
+  heads.map((head) => words.say(head)),
+  ...lines.map((line) => toCells(words, line)),
 ];
 
 /** Formats the log as text, one entry per line, oldest first. */
-const toText = ({ say, date }: Words, lines: readonly LogLine[]): string =>
+const toText = (words: Words, lines: readonly LogLine[]): string =>
   lines
     .toReversed()
     .map((line) =>
-      [date(line.at), say(`log.level.${line.level}`), line.part, line.event, formatFacts(line)]
+      toCells(words, line)
         .filter((part) => part !== "")
         .join("  ")
         .replaceAll(/\s*\n\s*/g, " | "),

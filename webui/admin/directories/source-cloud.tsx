@@ -1,23 +1,22 @@
 // Form fields for Microsoft Entra ID or Google Workspace as a source: where to click there, the credentials, who
 // is taken, and a test that previews ten real people.
-import { Anchor, Button, FileButton, Group, SimpleGrid, Textarea } from "@mantine/core";
-import { IconKey } from "@tabler/icons-react";
+import { Textarea } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { googleDirectoryScopes } from "../../../daemon/words/cloud-permissions.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
-import { PasswordField, TextField, verbatim } from "../../shared/form.tsx";
+import { TextField, verbatim } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { cloudPresetsQuery } from "./queries.ts";
 import { RegistrationSteps, SignInSteps } from "./source-cloud-steps.tsx";
 import { FieldMapping, SampleUsers, ScheduleFields, TrialButton } from "./source-directory.tsx";
 import { GroupNamesField } from "./source-fields.tsx";
+import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/cloud-secrets.tsx";
 
 export type Cloud = NonNullable<SourceView["cloud"]>;
 
@@ -100,11 +99,6 @@ function EntraCredentials({
 }: CredentialProps<Extract<Cloud, { preset: "entra" }>>) {
   const { say } = useWords();
   const { secretEndsOn = "", ...undated } = cloud;
-  const setSecret = (secret: string): void => {
-    // The saved end date belongs to the saved secret.
-    if (hasPassword && password === "") change(undated);
-    setPassword(secret);
-  };
   const idInput = (field: "tenant" | "clientId", label: string) => (
     <TextField
       label={label}
@@ -120,30 +114,15 @@ function EntraCredentials({
     <>
       {idInput("tenant", say("source.cloud.tenant"))}
       {idInput("clientId", say("source.cloud.client"))}
-      <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <PasswordField
-          label={say("source.cloud.secret")}
-          placeholder={hasPassword ? say("source.password.kept") : ""}
-          value={password}
-          change={setSecret}
-          autoComplete="new-password"
-        />
-        <TextField
-          type="date"
-          label={say("source.cloud.secret-ends")}
-          description={say("source.cloud.secret-ends.hint")}
-          inputWrapperOrder={["label", "input", "description"]}
-          value={secretEndsOn}
-          change={(value) => change(value === "" ? undated : { ...cloud, secretEndsOn: value })}
-        />
-      </SimpleGrid>
-      <FileButton onChange={(file) => void file?.text().then(setSecret)} accept=".pem,.txt">
-        {(button) => (
-          <Anchor {...button} component="button" type="button" size="sm" ta="left">
-            {say("source.cloud.certificate")}
-          </Anchor>
-        )}
-      </FileButton>
+      <MicrosoftSecret
+        value={password}
+        change={setPassword}
+        isSaved={hasPassword}
+        endsOn={{
+          value: secretEndsOn,
+          change: (day) => change(day === "" ? undated : { ...cloud, secretEndsOn: day }),
+        }}
+      />
     </>
   );
 }
@@ -156,26 +135,10 @@ function GoogleCredentials({
   hasPassword,
 }: CredentialProps<Extract<Cloud, { preset: "google" }>>) {
   const { say } = useWords();
-  const [fileName, setFileName] = useState(hasPassword ? say("source.cloud.key.kept") : "");
-  const clientId = /"client_id"\s*:\s*"(\d+)"/.exec(password)?.[1];
-  const choose = async (file: File): Promise<void> => {
-    setPassword(await file.text());
-    setFileName(file.name);
-  };
   return (
     <>
-      <Group>
-        <FileButton onChange={(file) => void (file && choose(file))} accept=".json,application/json">
-          {(button) => (
-            <Button {...button} variant="default" leftSection={<IconKey size={18} aria-hidden />}>
-              {say("source.cloud.key")}
-            </Button>
-          )}
-        </FileButton>
-        <Hint style={{ overflowWrap: "anywhere" }}>{fileName}</Hint>
-      </Group>
-      {clientId && <CopyField label={say("source.cloud.google-client")} value={clientId} />}
-      <CopyField label={say("source.cloud.scopes")} value={Object.values(googleDirectoryScopes).join(",")} />
+      <GoogleKey change={setPassword} isSaved={hasPassword} />
+      <GoogleDelegation secret={password} scopes={Object.values(googleDirectoryScopes).join(",")} />
       <TextField
         type="email"
         label={say("source.cloud.administrator")}

@@ -1,10 +1,9 @@
 // Form for a source from which users are synchronised: an LDAP directory, a cloud, or a file that lists users. It sets
 // the connection, the mapping of the source's data to users, and the sync schedule.
-import { Button, FileButton, Group, SegmentedControl, Stack, Text } from "@mantine/core";
+import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { IconUpload } from "@tabler/icons-react";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -23,6 +22,7 @@ import { type Directory, DirectoryFields, newDirectory } from "./source-director
 import { DomainsField, SourceNameField } from "./source-fields.tsx";
 import { SourceListPreview } from "./source-list.tsx";
 import { ScimFields } from "./source-scim.tsx";
+import { UploadButton } from "../parts/file-inputs.tsx";
 
 interface Props {
   readonly source?: SourceView | undefined;
@@ -244,13 +244,14 @@ function ListFileButton(props: {
   const { say } = useWords();
   return (
     <Group>
-      <FileButton onChange={props.choose} accept={peopleFileTypes}>
-        {(button) => (
-          <Button {...button} leftSection={<IconUpload size={18} aria-hidden />} disabled={props.isDisabled}>
-            {say("source.bring")}
-          </Button>
-        )}
-      </FileButton>
+      <UploadButton
+        onChange={props.choose}
+        accept={peopleFileTypes}
+        variant="filled"
+        disabled={props.isDisabled}
+      >
+        {say("source.bring")}
+      </UploadButton>
       <ModelListLink />
     </Group>
   );

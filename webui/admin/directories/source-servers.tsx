@@ -1,10 +1,11 @@
 // Form fields for an LDAP directory's further servers, and for the certificate that the box shows to them.
-import { Button, FileButton, Group, Input, Text } from "@mantine/core";
+import { Button, Group, Input, Text } from "@mantine/core";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { TextField } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
+import { UploadButton } from "../parts/file-inputs.tsx";
 
 type Directory = NonNullable<SourceView["directory"]>;
 
@@ -104,13 +105,9 @@ export function ClientCertificateField({
       error={unknownFile && say("source.client.unknown", { name: unknownFile })}
     >
       <Group my="xs">
-        <FileButton multiple onChange={(files) => void read(files)}>
-          {(props) => (
-            <Button variant="default" {...props}>
-              {say("source.client.choose")}
-            </Button>
-          )}
-        </FileButton>
+        <UploadButton multiple onChange={(files) => void read(files)}>
+          {say("source.client.choose")}
+        </UploadButton>
         {state && (
           <>
             <Button variant="subtle" onClick={remove}>

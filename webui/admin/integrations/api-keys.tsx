@@ -1,18 +1,15 @@
 // Page of API keys. Each program gets its own key, which is shown only once.
-import { Alert, Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
-import { IconKey } from "@tabler/icons-react";
+import { Button, Group, MultiSelect, SimpleGrid, Stack } from "@mantine/core";
 import type { ApiKeyView } from "../../../daemon/features/integrations/routes/api-keys.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { useSession } from "../../shared/session.tsx";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { LoadError, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
@@ -119,31 +116,26 @@ function NewKeyForm() {
   );
   return (
     <Section title={say("key.new")}>
-      <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
-        <TextField
-          label={say("key.name")}
-          description={say("key.name.hint")}
-          {...form.bind("name")}
-          maxLength={maxLengthOf("POST /api/v1/api-keys", "name")}
-        />
-        <MultiSelect
-          label={say("key.scopes")}
-          data={[...resources, ...roles].map((scope) => ({ value: scope, label: formatScope(words, scope) }))}
-          {...form.getInputProps("scopes")}
-        />
-        <ExpiryInput label={say("key.end")} description={say("key.end.hint")} change={form.set("endsAt")} />
-      </SimpleGrid>
-      <Group>
-        <ActionButton action={add} variant="filled" disabled={name.trim() === "" || scopes.length === 0}>
-          {say("key.add")}
-        </ActionButton>
-      </Group>
+      <Form action={add} isReady={name.trim() !== "" && scopes.length > 0}>
+        <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
+          <TextField label={say("key.name")} description={say("key.name.hint")} {...form.bind("name")} />
+          <MultiSelect
+            label={say("key.scopes")}
+            data={[...resources, ...roles].map((scope) => ({
+              value: scope,
+              label: formatScope(words, scope),
+            }))}
+            {...form.getInputProps("scopes")}
+          />
+          <ExpiryInput label={say("key.end")} description={say("key.end.hint")} change={form.set("endsAt")} />
+        </SimpleGrid>
+        <FormFoot label={say("key.add")} />
+      </Form>
       {add.data && (
-        <Alert color="teal" icon={<IconKey aria-hidden />} title={say("key.made")} role="status">
+        <SuccessAlert title={say("key.made")}>
           <CopyField label={say("key.made.hint")} value={add.data.token} />
-        </Alert>
+        </SuccessAlert>
       )}
-      <ProblemNotice error={add.error} />
     </Section>
   );
 }

@@ -99,7 +99,7 @@ export function ApprovalThresholds() {
       id="approvals"
       aside={
         <Anchor component={Link} href="/admin/approvals">
-          {say("admin.fix.approvals")}
+          {say("security.requests")}
         </Anchor>
       }
     >

@@ -1,16 +1,14 @@
 // Webhooks: receivers of events, their state and last deliveries.
-import { Alert, Button, Checkbox, Group, Stack, Text } from "@mantine/core";
-import { IconKey } from "@tabler/icons-react";
+import { Button, Checkbox, Group, Stack, Text } from "@mantine/core";
 import type { WebhookView } from "../../../daemon/features/integrations/routes/webhooks.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -46,35 +44,27 @@ function NewWebhookForm() {
   );
   return (
     <Section title={say("hook.new")}>
-      <TextField
-        label={say("hook.url")}
-        description={say("hook.url.hint")}
-        placeholder="https://intranet.site.example/events"
-        {...form.bind("url")}
-        maxLength={maxLengthOf("POST /api/v1/webhooks", "url")}
-      />
-      <Checkbox.Group label={say("hook.topics")} {...form.getInputProps("selectedTopics")}>
-        <Group mt="xs">
-          {topics.map((topic) => (
-            <Checkbox key={topic} value={topic} label={say(`hook.topic.${topic}`)} />
-          ))}
-        </Group>
-      </Checkbox.Group>
-      <Group>
-        <ActionButton
-          action={add}
-          variant="filled"
-          disabled={url.trim() === "" || selectedTopics.length === 0}
-        >
-          {say("hook.add")}
-        </ActionButton>
-      </Group>
+      <Form action={add} isReady={url.trim() !== "" && selectedTopics.length > 0}>
+        <TextField
+          label={say("hook.url")}
+          description={say("hook.url.hint")}
+          placeholder="https://intranet.site.example/events"
+          {...form.bind("url")}
+        />
+        <Checkbox.Group label={say("hook.topics")} {...form.getInputProps("selectedTopics")}>
+          <Group mt="xs">
+            {topics.map((topic) => (
+              <Checkbox key={topic} value={topic} label={say(`hook.topic.${topic}`)} />
+            ))}
+          </Group>
+        </Checkbox.Group>
+        <FormFoot label={say("hook.add")} />
+      </Form>
       {add.data && (
-        <Alert color="teal" icon={<IconKey aria-hidden />} title={say("hook.made")} role="status">
+        <SuccessAlert title={say("hook.made")}>
           <CopyField label={say("hook.made.hint")} value={add.data.secret} />
-        </Alert>
+        </SuccessAlert>
       )}
-      <ProblemNotice error={add.error} />
     </Section>
   );
 }

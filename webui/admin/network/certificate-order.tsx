@@ -1,14 +1,13 @@
 // Orders a certificate at an ACME server: the form, and the progress of the order.
 import { useComputerCheck } from "./stopped-computers.tsx";
-import { Alert, Group, Loader, PasswordInput, Text, Textarea, TextInput } from "@mantine/core";
-import { IconAlertTriangle } from "@tabler/icons-react";
+import { Group, Loader, PasswordInput, Text, Textarea, TextInput } from "@mantine/core";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CheckboxField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 type Acme = CertificateView["acme"];
@@ -39,7 +38,7 @@ function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: Non
       <Text role="status">{say("admin.certificate.order.renewal", { at: when(nextAt) })}</Text>
     );
   return (
-    <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="alert">
+    <ErrorAlert role="alert">
       <Text style={{ overflowWrap: "anywhere" }}>{problem}</Text>
       <Group mt="sm">
         <ActionButton action={retry}>{say("admin.certificate.order.again")}</ActionButton>
@@ -48,7 +47,7 @@ function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: Non
         )}
       </Group>
       <ProblemNotice error={retry.error} />
-    </Alert>
+    </ErrorAlert>
   );
 }
 

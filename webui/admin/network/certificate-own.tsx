@@ -1,14 +1,13 @@
 // Section for the box's self-issued certificate. It offers the box's CA certificate for download, and a way
 // to switch back to the self-issued certificate from an uploaded or ACME one.
 import { useComputerCheck } from "./stopped-computers.tsx";
-import { Alert, Anchor, Button, Group, Text } from "@mantine/core";
-import { IconAlertTriangle } from "@tabler/icons-react";
+import { Anchor, Button, Group, Text } from "@mantine/core";
 import { useState } from "react";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton, DownloadLink } from "../../shared/buttons.tsx";
 import { Fingerprint } from "../../shared/fingerprint.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
@@ -70,7 +69,7 @@ function RevertButton({ loses }: { readonly loses: "uploaded" | "acme" }) {
       </>
     );
   return (
-    <Alert color="red" icon={<IconAlertTriangle aria-hidden />} title={say("admin.certificate.own.back")}>
+    <ErrorAlert role="alert" title={say("admin.certificate.own.back")}>
       <Text mb="sm">{say(`admin.certificate.own.back.${loses}`)}</Text>
       <Group>
         <ActionButton action={remove} variant="filled" color="red">
@@ -81,6 +80,6 @@ function RevertButton({ loses }: { readonly loses: "uploaded" | "acme" }) {
         </Button>
       </Group>
       <ProblemNotice error={remove.error} />
-    </Alert>
+    </ErrorAlert>
   );
 }

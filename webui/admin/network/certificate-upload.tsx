@@ -1,13 +1,13 @@
 // Form that uploads a certificate: its files as they were issued, and the passphrase of the key.
 import { useComputerCheck } from "./stopped-computers.tsx";
-import { FileInput, Group, Text } from "@mantine/core";
-import { IconCertificate } from "@tabler/icons-react";
+import { Text } from "@mantine/core";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
-import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
-import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
+import { Form, FormFoot, PasswordField } from "../../shared/form.tsx";
+import { SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { FileField } from "../parts/file-inputs.tsx";
 
 /** Largest total file size that fits in one request once it is encoded as base64. */
 const maxBytes = 44_000;
@@ -21,10 +21,7 @@ export function CertificateUploadForm() {
   const check = useComputerCheck(files, async () => ({ source: "uploaded", ...(await readBody()) }));
   const upload = useAction(
     async () => callApi("PUT /api/v1/certificate", { body: await readBody() }),
-    () => {
-      form.setFieldValue("files", []);
-      form.setFieldValue("passphrase", "");
-    },
+    form.reset,
   );
   return (
     <Form
@@ -33,15 +30,11 @@ export function CertificateUploadForm() {
       onSubmit={() => check.submit(upload.mutate)}
     >
       <Text>{say("admin.certificate.bring.what")}</Text>
-      <FileInput
+      <FileField
         multiple
-        clearable
         label={say("admin.certificate.bring.files")}
         placeholder={say("admin.certificate.bring.choose")}
-        leftSection={<IconCertificate size={18} aria-hidden />}
-        clearButtonProps={{ "aria-label": say("page.close") }}
         accept=".pem,.crt,.cer,.der,.key,.pfx,.p12,.p7b,.txt"
-        styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
         {...form.getInputProps("files")}
         error={isTooLarge ? say("admin.certificate.bring.large") : undefined}
       />
@@ -51,15 +44,12 @@ export function CertificateUploadForm() {
         autoComplete="off"
       />
       {check.notice}
-      <ProblemNotice error={upload.error} />
       {upload.isSuccess && files.length === 0 && (
         <SuccessAlert>{say("admin.certificate.bring.done")}</SuccessAlert>
       )}
-      <Group>
-        <SubmitButton>
-          {say(check.isWarning ? "admin.certificate.cups.anyway" : "admin.certificate.bring.act")}
-        </SubmitButton>
-      </Group>
+      <FormFoot
+        label={say(check.isWarning ? "admin.certificate.cups.anyway" : "admin.certificate.bring.act")}
+      />
     </Form>
   );
 }

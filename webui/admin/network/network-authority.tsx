@@ -1,12 +1,12 @@
 // Lists the site's own certificate authorities that the box trusts, and uploads their certificate files.
-import { Button, FileButton, Group, Text } from "@mantine/core";
-import { IconUpload } from "@tabler/icons-react";
+import { Button, Group, Text } from "@mantine/core";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
+import { UploadButton } from "../parts/file-inputs.tsx";
 
 /**
  * Reads a certificate file as PEM. Windows exports binary DER by default, which starts with the ASN.1
@@ -39,22 +39,14 @@ export function NetworkAuthority({ network: { authorities = [], now } }: { reado
         ])}
       />
       <Group>
-        <FileButton
+        <UploadButton
           multiple
           onChange={(files) => files.length > 0 && mutate(files)}
           accept=".pem,.crt,.cer,.der"
+          loading={isPending}
         >
-          {(props) => (
-            <Button
-              {...props}
-              variant="default"
-              leftSection={<IconUpload size={18} aria-hidden />}
-              loading={isPending}
-            >
-              {say(authorities.length === 0 ? "network.authority.choose" : "network.authority.replace")}
-            </Button>
-          )}
-        </FileButton>
+          {say(authorities.length === 0 ? "network.authority.choose" : "network.authority.replace")}
+        </UploadButton>
         {authorities.length > 0 && (
           <Button variant="subtle" onClick={() => mutate([])}>
             {say("network.authority.remove")}

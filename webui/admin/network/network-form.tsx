@@ -4,7 +4,6 @@ import {
   Alert,
   Anchor,
   Button,
-  Group,
   NumberInput,
   SegmentedControl,
   SimpleGrid,
@@ -17,9 +16,8 @@ import type { NetworkView } from "../../../daemon/features/network/routes/networ
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { type Fields, useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton } from "../../shared/form.tsx";
+import { Form, FormFoot, verbatim } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useHostCheck } from "../parts/uncovered-hosts.tsx";
 
@@ -38,13 +36,7 @@ interface NetworkValues {
 
 /** One-line field for addresses, without autocorrection. */
 const AddressInput = (props: TextInputProps) => (
-  <TextInput
-    {...props}
-    maxLength={maxLengthOf("PUT /api/v1/network", "fixed.address")}
-    spellCheck={false}
-    autoCapitalize="none"
-    autoComplete="off"
-  />
+  <TextInput {...props} maxLength={maxLengthOf("PUT /api/v1/network", "fixed.address")} {...verbatim} />
 );
 
 interface IntegerInputProps {
@@ -128,13 +120,12 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
       />
       <ServerFields form={form} />
       {hostCheck.notice}
-      <ProblemNotice error={apply.error} />
       {data && <AppliedNotice page={data.confirm?.page} isFixed={data.isFixed} />}
-      <Group>
-        <SubmitButton variant="default" loading={apply.isPending || hostCheck.isChecking}>
-          {say(hostCheck.isWarning ? "admin.certificate.outside.save" : "network.apply")}
-        </SubmitButton>
-      </Group>
+      <FormFoot
+        variant="default"
+        loading={apply.isPending || hostCheck.isChecking}
+        label={say(hostCheck.isWarning ? "admin.certificate.outside.save" : "network.apply")}
+      />
     </Form>
   );
 }

@@ -1,13 +1,13 @@
 // Lists the hosts and ports that the site's firewall and proxy must let the box reach.
-import { Skeleton, Table, Text } from "@mantine/core";
+import { Table, Text } from "@mantine/core";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export function NetworkHosts() {
   const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/network/hosts");
-  if (!data) return error ? <ProblemNotice error={error} /> : <Skeleton h={120} />;
+  if (!data) return <Pending error={error} />;
   if (data.hosts.length === 0) return <Text c="dimmed">{say("network.hosts.none")}</Text>;
   return (
     <>

@@ -1,14 +1,8 @@
 // Shows the box's network and clock, tests each network service, and offers the settings form if the host
 // allows changes.
-import { Alert, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
-import {
-  IconAlertTriangle,
-  IconChevronDown,
-  IconChevronUp,
-  IconCircleCheck,
-  IconInfoCircle,
-} from "@tabler/icons-react";
+import { IconChevronDown, IconChevronUp, IconInfoCircle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
@@ -16,9 +10,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Pending, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { NetworkAuthority } from "./network-authority.tsx";
@@ -33,7 +25,7 @@ export function NetworkPanel({ brief = false }: { readonly brief?: boolean }) {
   const { say } = useWords();
   const { data: network, error } = useQuery(networkQuery);
   const [isExpanded, { toggle }] = useDisclosure(!brief);
-  if (!network) return error ? <ProblemNotice error={error} /> : <Skeleton h={240} />;
+  if (!network) return <Pending error={error} height={240} />;
   return (
     <Stack gap="lg">
       <Clock network={network} />
@@ -82,25 +74,19 @@ function Details({ network }: { readonly network: NetworkView }) {
         <NetworkHosts />
       </Section>
       <Section title={say("network.try")}>
-        <ServiceTest kind="name" label={say("network.try.name")} first="example.org" />
-        <ServiceTest
-          kind="time"
-          label={say("network.try.time")}
-          first={network.timeServers[0] ?? "pool.ntp.org"}
-        />
+        <ServiceTest kind="name" first="example.org" />
+        <ServiceTest kind="time" first={network.timeServers[0] ?? "pool.ntp.org"} />
         <ServiceTest
           key={network.proxy}
           kind="proxy"
-          label={say("network.proxy")}
-          first={network.proxy ?? ""}
+          first={network.proxy}
           hint={say("network.try.proxy.hint")}
         />
-        <ServiceTest kind="authority" label={say("network.try.authority")} first="" />
-        <ServiceTest kind="box-name" label={say("network.try.box-name")} first={network.publicName ?? ""} />
+        <ServiceTest kind="authority" />
+        <ServiceTest kind="box-name" first={network.publicName} />
         <ServiceTest
           kind="syslog"
-          label={say("network.try.syslog")}
-          first={network.syslog ?? ""}
+          first={network.syslog}
           hint={
             <>
               {say("network.try.syslog.hint")}
@@ -166,47 +152,33 @@ function Clock({ network: { now, zone, clock, interfaces } }: { readonly network
 
 interface ServiceTestProps {
   readonly kind: "name" | "time" | "proxy" | "authority" | "syslog" | "box-name";
-  readonly label: string;
-  readonly first: string;
+  readonly first?: string | undefined;
   readonly hint?: ReactNode;
 }
 
-function ServiceTest({ kind, label, first, hint }: ServiceTestProps) {
+function ServiceTest({ kind, first = "", hint }: ServiceTestProps) {
   const { say } = useWords();
-  const form = useFields({ target: first });
-  const { target } = form.values;
+  const label = say(kind === "proxy" ? "network.proxy" : `network.try.${kind}`);
+  const form = useFields({ what: first });
+  const { what } = form.values;
   const action = useApiAction(
     "POST /api/v1/network/trial",
-    { body: { try: kind, what: target } },
+    { body: { try: kind, what } },
     { refetch: false },
   );
   const { data } = action;
   return (
-    <Form action={action} isReady={target.trim() !== ""} gap={0}>
+    <Form action={action} isReady={what.trim() !== ""} gap={0}>
       <Group align="flex-end" gap="xs">
-        <TextField
-          flex={1}
-          label={label}
-          {...omitUndefined({ description: hint })}
-          {...form.bind("target")}
-          maxLength={maxLengthOf("POST /api/v1/network/trial", "what")}
-          isVerbatim
-        />
+        <TextField flex={1} label={label} description={hint} {...form.bind("what")} isVerbatim />
         <SubmitButton variant="default" aria-label={say("network.try.it", { what: label })}>
           {say("network.try")}
         </SubmitButton>
       </Group>
       {data && (
-        <Group gap={6} mt={6} wrap="nowrap" role="status">
-          {data.ok ? (
-            <IconCircleCheck size={18} color="var(--mantine-color-green-text)" aria-hidden />
-          ) : (
-            <IconAlertTriangle size={18} color="var(--mantine-color-red-text)" aria-hidden />
-          )}
-          <Text size="sm" style={{ overflowWrap: "anywhere" }}>
-            {data.sentence}
-          </Text>
-        </Group>
+        <Text mt={6} role="status" style={{ overflowWrap: "anywhere" }}>
+          <StatusBadge tone={data.ok ? "ready" : "needs"}>{data.sentence}</StatusBadge>
+        </Text>
       )}
       <ProblemNotice error={action.error} />
     </Form>

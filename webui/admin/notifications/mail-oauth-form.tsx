@@ -1,8 +1,7 @@
 // Form that connects mail to Microsoft 365 or Google. Each step says where to click there, above the fields that
 // it fills.
-import { Anchor, Button, FileButton, Group, List, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import { IconKey } from "@tabler/icons-react";
-import { type ChangeEvent, type ReactNode, useState } from "react";
+import { Group, List, Stack, Text } from "@mantine/core";
+import { type ReactNode, useState } from "react";
 import type {
   MailTrialResult,
   OAuthSetup,
@@ -12,17 +11,17 @@ import { buildExchangeCommands, googleMailScope } from "../../../daemon/words/ma
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { Form, PasswordField, SubmitButton, TextField } from "../../shared/form.tsx";
-import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { type Fields, useFields } from "../../shared/fields.ts";
+import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/cloud-secrets.tsx";
 
 type Field = Exclude<keyof OAuthSetup, "provider">;
 type Draft = Readonly<Record<Field, string>>;
 
 interface FieldsProps {
-  readonly draft: Draft;
-  readonly change: (changed: Partial<Draft>) => void;
+  readonly form: Fields<Draft>;
   readonly hasSecret: boolean;
 }
 
@@ -41,7 +40,15 @@ export function OAuthForm({ provider, saved, done }: Props) {
     ...kept
   } = saved?.provider === provider ? saved : {};
   const empty: Draft = { tenant: "", clientId: "", secret: "", secretEndsOn: "", sender: "", mailbox: "" };
-  const form = useFields<Draft>({ ...empty, ...kept });
+  const form = useFields<Draft>(
+    { ...empty, ...kept },
+    {
+      onValuesChange: (): void => {
+        trial.reset();
+        save.reset();
+      },
+    },
+  );
   const draft = form.values;
   const filled = Object.entries(draft).flatMap(([field, text]) =>
     text.trim() ? [[field, text.trim()]] : [],
@@ -49,12 +56,7 @@ export function OAuthForm({ provider, saved, done }: Props) {
   const body: OAuthSetup = { provider, ...Object.fromEntries(filled) };
   const trial = useApiAction("POST /api/v1/mail/oauth/trial", { body }, { refetch: false });
   const save = useApiAction("PUT /api/v1/mail/oauth", { body }, done);
-  const change = (changed: Partial<Draft>): void => {
-    trial.reset();
-    save.reset();
-    form.setValues(changed);
-  };
-  const props = { draft, change, hasSecret };
+  const props = { form, hasSecret };
   const { sending, reading } = trial.data ?? {};
   return (
     <Form action={save}>
@@ -65,12 +67,13 @@ export function OAuthForm({ provider, saved, done }: Props) {
       >
         <Step text={say(`mail.steps.mailboxes.${provider}`)}>
           {(["sender", "mailbox"] as const).map((field) => (
-            <TextInput
+            <TextField
               key={field}
               type="email"
               label={say(`mail.oauth.${field}`)}
               description={say(`mail.oauth.${field}.hint`)}
-              {...bind(props, field)}
+              {...form.bind(field)}
+              isVerbatim
             />
           ))}
         </Step>
@@ -79,22 +82,12 @@ export function OAuthForm({ provider, saved, done }: Props) {
       {sending && <Result title={say("mail.sending")} result={sending} />}
       {reading && <Result title={say("mail.reading")} result={reading} />}
       {(sending?.works === false || reading?.works === false) && <Hint>{say("mail.oauth.delay")}</Hint>}
-      <ProblemNotice error={save.error ?? trial.error} />
-      <Group gap="xs">
+      <FormFoot label={say("page.save")} otherError={trial.error}>
         <ActionButton action={trial}>{say("mail.oauth.try")}</ActionButton>
-        <SubmitButton>{say("page.save")}</SubmitButton>
-      </Group>
+      </FormFoot>
     </Form>
   );
 }
-
-const bind = ({ draft, change }: FieldsProps, field: Field) => ({
-  value: draft[field],
-  onChange: (event: ChangeEvent<HTMLInputElement>) => change({ [field]: event.currentTarget.value }),
-  autoComplete: "off",
-  autoCapitalize: "none",
-  spellCheck: false,
-});
 
 const Step = ({ text, children }: { readonly text: string; readonly children?: ReactNode }) => (
   <List.Item>
@@ -120,58 +113,26 @@ function Result({ title, result }: { readonly title: string; readonly result: Ma
   );
 }
 
-function MicrosoftSteps(props: FieldsProps) {
+function MicrosoftSteps({ form, hasSecret }: FieldsProps) {
   const { say } = useWords();
-  const { draft, change, hasSecret } = props;
-  const form = useFields({ objectId: "" });
-  const { objectId } = form.values;
-  // The saved end date belongs to the saved secret.
-  const setSecret = (secret: string): void =>
-    change({ secret, ...(hasSecret && draft.secret === "" && { secretEndsOn: "" }) });
+  const [objectId, setObjectId] = useState("");
   return (
     <>
       <Step text={say("mail.steps.microsoft.register")}>
-        <TextInput label={say("source.cloud.client")} {...bind(props, "clientId")} />
-        <TextInput label={say("source.cloud.tenant")} {...bind(props, "tenant")} />
+        <TextField label={say("source.cloud.client")} {...form.bind("clientId")} isVerbatim />
+        <TextField label={say("source.cloud.tenant")} {...form.bind("tenant")} isVerbatim />
       </Step>
       <Step text={say("mail.steps.microsoft.permissions")} />
       <Step text={say("mail.steps.microsoft.secret")}>
-        <SimpleGrid cols={{ base: 1, xs: 2 }}>
-          <PasswordField
-            label={say("source.cloud.secret")}
-            placeholder={hasSecret ? say("source.password.kept") : ""}
-            value={draft.secret}
-            change={setSecret}
-            autoComplete="new-password"
-          />
-          <TextInput
-            type="date"
-            label={say("source.cloud.secret-ends")}
-            description={say("source.cloud.secret-ends.hint")}
-            inputWrapperOrder={["label", "input", "description"]}
-            {...bind(props, "secretEndsOn")}
-          />
-        </SimpleGrid>
-        <FileButton onChange={(file) => void file?.text().then(setSecret)} accept=".pem,.txt">
-          {(button) => (
-            <Anchor {...button} component="button" type="button" size="sm" ta="left">
-              {say("source.cloud.certificate")}
-            </Anchor>
-          )}
-        </FileButton>
+        <MicrosoftSecret {...form.bind("secret")} isSaved={hasSecret} endsOn={form.bind("secretEndsOn")} />
       </Step>
       <Step text={say("mail.steps.microsoft.object")}>
-        <TextField
-          label={say("mail.oauth.object")}
-          {...form.bind("objectId")}
-          autoComplete="off"
-          spellCheck={false}
-        />
+        <TextField label={say("mail.oauth.object")} value={objectId} change={setObjectId} isVerbatim />
         {objectId.trim() !== "" && (
           <CopyField
             long
             label={say("mail.oauth.commands")}
-            value={buildExchangeCommands({ ...draft, objectId })}
+            value={buildExchangeCommands({ ...form.values, objectId })}
           />
         )}
       </Step>
@@ -179,32 +140,16 @@ function MicrosoftSteps(props: FieldsProps) {
   );
 }
 
-function GoogleSteps({ draft, change, hasSecret }: FieldsProps) {
+function GoogleSteps({ form, hasSecret }: FieldsProps) {
   const { say } = useWords();
-  const [fileName, setFileName] = useState(hasSecret ? say("source.cloud.key.kept") : "");
-  const clientId = /"client_id"\s*:\s*"(\d+)"/.exec(draft.secret)?.[1];
-  const choose = async (file: File): Promise<void> => {
-    change({ secret: await file.text() });
-    setFileName(file.name);
-  };
   return (
     <>
       <Step text={say("mail.steps.google.account")} />
       <Step text={say("mail.steps.google.key")}>
-        <Group>
-          <FileButton onChange={(file) => void (file && choose(file))} accept=".json,application/json">
-            {(button) => (
-              <Button {...button} variant="default" leftSection={<IconKey size={18} aria-hidden />}>
-                {say("source.cloud.key")}
-              </Button>
-            )}
-          </FileButton>
-          <Hint style={{ overflowWrap: "anywhere" }}>{fileName}</Hint>
-        </Group>
+        <GoogleKey change={form.set("secret")} isSaved={hasSecret} />
       </Step>
       <Step text={say("mail.steps.google.delegation")}>
-        {clientId && <CopyField label={say("source.cloud.google-client")} value={clientId} />}
-        <CopyField label={say("source.cloud.scopes")} value={googleMailScope} />
+        <GoogleDelegation secret={form.values.secret} scopes={googleMailScope} />
         <Text size="sm">{say("mail.steps.google.reach")}</Text>
       </Step>
     </>

@@ -33,8 +33,6 @@ export function MailTrial({ server, onSent }: Props) {
   });
   const { data: mail } = useQuery(mailQuery);
   const problem = mail?.servers.find(({ number }) => number === server)?.sentence;
-  // Render nothing for a fallback server that is not configured.
-  if (server !== 1 && !mail?.servers.some(({ number }) => number === server)) return null;
   return (
     <Stack gap="sm">
       <Form action={send} isReady={to.includes("@")}>

@@ -1,12 +1,12 @@
 // Input for a list to import: a dropped or chosen file, or rows pasted from a spreadsheet.
-import { Button, Card, FileButton, Group, Stack, Text } from "@mantine/core";
-import { IconUpload } from "@tabler/icons-react";
+import { Button, Card, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { RouteName } from "../../../daemon/contract.ts";
 import { type Answer, apiUrl, type RequestParts } from "../../shared/api.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { useWords } from "../../shared/words.tsx";
 import { TextareaField } from "./textarea-field.tsx";
+import { UploadButton } from "./file-inputs.tsx";
 
 /** Uploads a file to import as plain bytes, and returns the box's response. */
 export const uploadList = <N extends RouteName>(
@@ -50,13 +50,9 @@ export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", dr
         }}
       >
         <Stack align="center" gap="xs">
-          <FileButton onChange={(file) => file && bring(file)} accept={accept}>
-            {(props) => (
-              <Button {...props} variant="default" leftSection={<IconUpload size={18} aria-hidden />}>
-                {say("import.choose")}
-              </Button>
-            )}
-          </FileButton>
+          <UploadButton onChange={(file) => file && bring(file)} accept={accept}>
+            {say("import.choose")}
+          </UploadButton>
           <Text c="dimmed">{drop ?? say("import.drop")}</Text>
         </Stack>
       </Card>

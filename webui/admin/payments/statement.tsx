@@ -1,6 +1,5 @@
 // Reconciles a provider's statement with the recorded payments and lists the differences.
-import { Alert, Button, FileButton, Group, List } from "@mantine/core";
-import { IconFileSpreadsheet } from "@tabler/icons-react";
+import { Alert, Group, List } from "@mantine/core";
 import type {
   PaymentDifferenceView,
   StatementComparison,
@@ -13,6 +12,7 @@ import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { UploadButton } from "../parts/file-inputs.tsx";
 
 /** Shows one upload button per contract, because each provider has its own statement file. */
 export function StatementReconciliation() {
@@ -41,24 +41,16 @@ export function StatementReconciliation() {
     <>
       <Group gap="sm">
         {data.contracts.map(({ name, title = name }) => (
-          <FileButton
+          <UploadButton
             key={name}
             accept=".csv,.txt,.tsv,.xlsx,text/csv"
             onChange={(file) => file && mutate({ contract: name, file })}
+            loading={isPending}
           >
-            {(props) => (
-              <Button
-                {...props}
-                variant="default"
-                loading={isPending}
-                leftSection={<IconFileSpreadsheet size={18} aria-hidden />}
-              >
-                {data.contracts.length === 1
-                  ? say("payments.statement")
-                  : `${say("payments.statement")} · ${title}`}
-              </Button>
-            )}
-          </FileButton>
+            {data.contracts.length === 1
+              ? say("payments.statement")
+              : `${say("payments.statement")} · ${title}`}
+          </UploadButton>
         ))}
         <Hint>{say("payments.statement.hint")}</Hint>
       </Group>

@@ -1,11 +1,9 @@
-// The card of the establishment's page for its languages, currency and time zone.
-import { Skeleton } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
 import { callApi } from "../../shared/api.ts";
 import { languageNames } from "../../shared/language-names.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { placeQuery } from "../diagnosis/queries.ts";
 import { EditableFact, FactForm, Facts } from "../parts/facts.tsx";
@@ -26,7 +24,7 @@ export function LanguagesCard({ saved }: { readonly saved: EstablishmentView }) 
   const { say } = useWords();
   const { data: place, error } = useQuery(placeQuery);
   const linked = useSearchParams()[0].get("setting");
-  if (!place) return error ? <ProblemNotice error={error} /> : <Skeleton h={140} />;
+  if (!place) return <Pending error={error} height={140} />;
   const values = toLocaleValues(place, saved.languages);
   const [firstName, ...otherNames] = listLanguages(values).map((each) => languageNames[each]);
   const others =

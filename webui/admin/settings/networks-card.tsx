@@ -1,5 +1,5 @@
 // The establishment's networks, with what each allows.
-import { Anchor, Box, Button, Skeleton, Text } from "@mantine/core";
+import { Anchor, Box, Button, Text } from "@mantine/core";
 import { IconBan, IconDeviceDesktop, IconLock, IconWifi, IconWorld } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
 import { useState } from "react";
@@ -10,7 +10,7 @@ import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { setAnswer, useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Pending, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, AsideButton } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
@@ -42,7 +42,7 @@ export function NetworksCard() {
       isBare
     >
       {data && <NetworkRows view={data} />}
-      {!data && (error ? <ProblemNotice error={error} /> : <Skeleton h={96} />)}
+      {!data && <Pending error={error} height={96} />}
     </Section>
   );
 }

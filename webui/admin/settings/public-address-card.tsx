@@ -1,5 +1,5 @@
 // The establishment's public address, with its QR code, its poster and its test.
-import { Button, Group, Paper, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Group, Paper, Stack, Text } from "@mantine/core";
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { useApiAction } from "../../shared/actions.ts";
 import { EstablishmentMark, establishmentQuery } from "../../shared/establishment-mark.tsx";
@@ -7,7 +7,7 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import QrCode from "../../shared/qr-code.tsx";
 import { setAnswer, useApi } from "../../shared/queries.ts";
-import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Pending, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AsideButton } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
@@ -28,7 +28,7 @@ export function PublicAddressCard() {
   return (
     <Section id="public-address" title={say("public-address.title")} aside={editButton} isBare>
       {data && <Address key={data.links} origin={data.links} isChosen={saved !== undefined} />}
-      {!data && (error ? <ProblemNotice error={error} /> : <Skeleton h={108} />)}
+      {!data && <Pending error={error} height={108} />}
     </Section>
   );
 }

@@ -81,7 +81,7 @@ function FederationFields({ draft, put }: PartProps) {
         label={say("services.issuer")}
         description={say("services.issuer.hint")}
         {...bind("issuer")}
-        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "issuer")}
+        data-path="issuer"
         {...plainTextProps}
       />
     </>

@@ -141,7 +141,7 @@ function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasS
       <TextField
         label={say("services.client")}
         {...bind("client")}
-        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "client")}
+        data-path="client"
         required
         {...plainTextProps}
       />
@@ -201,7 +201,7 @@ function UserMatchingFields({ draft, put }: PartProps) {
         label={say("services.attribute")}
         description={say("services.attribute.hint")}
         {...bind("attribute")}
-        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "attribute")}
+        data-path="attribute"
         spellCheck={false}
       />
       <DomainFields draft={draft} put={put} />
@@ -240,7 +240,7 @@ function DomainFields({ draft, put }: PartProps) {
         label={say("services.domain")}
         description={draft.finds === "login" && say("services.domain.hint")}
         {...bind("domain")}
-        maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "domain")}
+        data-path="domain"
         spellCheck={false}
       />
       {draft.domain !== "" && (

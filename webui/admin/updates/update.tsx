@@ -1,6 +1,5 @@
 // Shows the appliance's software version and installs an update file, here or on all boxes.
-import { Checkbox, FileInput, Progress, Text } from "@mantine/core";
-import { IconFileImport } from "@tabler/icons-react";
+import { Checkbox, Progress, Text } from "@mantine/core";
 import { useState } from "react";
 import type { UpdateView } from "../../../daemon/features/updates/routes/updates.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -13,6 +12,7 @@ import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
 import { RolloutProgress } from "./rollout.tsx";
+import { FileField } from "../parts/file-inputs.tsx";
 
 /** Polling interval for the progress of an update. */
 const pollMs = 5_000;
@@ -83,14 +83,10 @@ function UpdateUploadForm({ canUpdateAll, isAppliance, onSent }: UploadProps) {
     return <Text role="status">{say("update.taken", { version: install.data.version })}</Text>;
   return (
     <Form action={install} isReady={file !== null} onSubmit={() => file && install.mutate(file)} gap="sm">
-      <FileInput
-        clearable
+      <FileField
         label={say("update.file")}
         description={say(isForAll ? "rollout.file.hint" : "update.file.hint")}
         placeholder={say("update.file.choose")}
-        leftSection={<IconFileImport size={18} aria-hidden />}
-        clearButtonProps={{ "aria-label": say("page.close") }}
-        styles={{ placeholder: { color: "var(--mantine-color-dimmed)" } }}
         {...form.getInputProps("file")}
         disabled={install.isPending}
       />

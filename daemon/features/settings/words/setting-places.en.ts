@@ -20,6 +20,7 @@ export const settingPlaces = {
   "settings.log.read": "Read the log",
   "mail.oauth.untrusted":
     "People confirm unsigned mail on their page. {name} can vouch for the sender instead.",
+  "security.requests": "See the requests",
   "settings.value.yes": "Yes",
   "settings.value.no": "No",
   "settings.value.empty": "Empty",

@@ -23,6 +23,7 @@ export const settingPlaces: Translation<typeof english> = {
   "settings.log.read": "Lire le journal",
   "mail.oauth.untrusted":
     "Chacun confirme sur sa page les e-mails non signés. {name} peut garantir l'expéditeur.",
+  "security.requests": "Voir les demandes",
   "settings.value.yes": "Oui",
   "settings.value.no": "Non",
   "settings.value.empty": "Vide",

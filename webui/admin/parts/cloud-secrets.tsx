@@ -1,0 +1,82 @@
+// Fields for the box's secret at Microsoft and its key at Google, for mail and for directories.
+import { Group, SimpleGrid } from "@mantine/core";
+import { useState } from "react";
+import { CopyField } from "../../shared/copy-field.tsx";
+import { type Bound, PasswordField, TextField } from "../../shared/form.tsx";
+import { Hint } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { UploadButton } from "./file-inputs.tsx";
+
+interface Props extends Bound<string> {
+  readonly isSaved: boolean;
+}
+
+export function MicrosoftSecret({
+  value,
+  change,
+  isSaved,
+  endsOn,
+}: Props & { readonly endsOn: Bound<string> }) {
+  const { say } = useWords();
+  const setSecret = (secret: string): void => {
+    // The saved end date belongs to the saved secret.
+    if (isSaved && value === "") endsOn.change("");
+    change(secret);
+  };
+  return (
+    <>
+      <SimpleGrid cols={{ base: 1, xs: 2 }}>
+        <PasswordField
+          label={say("source.cloud.secret")}
+          placeholder={isSaved ? say("source.password.kept") : ""}
+          value={value}
+          change={setSecret}
+          autoComplete="new-password"
+        />
+        <TextField
+          type="date"
+          label={say("source.cloud.secret-ends")}
+          description={say("source.cloud.secret-ends.hint")}
+          inputWrapperOrder={["label", "input", "description"]}
+          {...endsOn}
+        />
+      </SimpleGrid>
+      <UploadButton
+        variant="subtle"
+        onChange={(file) => void file?.text().then(setSecret)}
+        accept=".pem,.txt"
+      >
+        {say("source.cloud.certificate")}
+      </UploadButton>
+    </>
+  );
+}
+
+export function GoogleKey({ change, isSaved }: Omit<Props, "value">) {
+  const { say } = useWords();
+  const [fileName, setFileName] = useState(isSaved ? say("source.cloud.key.kept") : "");
+  const choose = async (file: File): Promise<void> => {
+    change(await file.text());
+    setFileName(file.name);
+  };
+  return (
+    <Group>
+      <UploadButton onChange={(file) => void (file && choose(file))} accept=".json,application/json">
+        {say("source.cloud.key")}
+      </UploadButton>
+      <Hint style={{ overflowWrap: "anywhere" }}>{fileName}</Hint>
+    </Group>
+  );
+}
+
+/** What the administrator copies to Google to grant the key its rights. */
+export function GoogleDelegation({ secret, scopes }: Record<"secret" | "scopes", string>) {
+  const { say } = useWords();
+  const clientId = /"client_id"\s*:\s*"(\d+)"/.exec(secret)?.[1];
+  return (
+    <>
+      {clientId && <CopyField label={say("source.cloud.google-client")} value={clientId} />}
+      <CopyField label={say("source.cloud.scopes")} value={scopes} />
+    </>
+  );
+}
