@@ -33,10 +33,7 @@ test("`quoin restore` brings back a user's account from an encrypted backup down
   const file = join(data, "taken");
   await download.saveAs(file);
   assert.match(await readFile(file, "latin1"), /^\{"quoin":"sealed".*\nend of quoin backup\n$/s);
-  assert.ok(
-    (await page.getByLabel("Commande", { exact: true }).inputValue()).endsWith(` --data ${box.data}`),
-  );
-  await moveTo(page, "/admin/about");
+  await page.getByRole("link", { name: "Version et licence" }).click();
   await page.getByText(box.data).waitFor();
   await page.getByRole("button", { name: "Afficher la liste" }).click();
   await page.getByRole("cell", { name: "fastify", exact: true }).waitFor();

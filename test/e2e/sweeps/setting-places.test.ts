@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { needs } from "../../setup/tools.ts";
 import { loadConsoleModule } from "../../webui/console-pages.ts";
+import { openBrowser, openWindow, password, signInDirectly } from "../browser.ts";
+import { openConsolePage } from "../console.ts";
 import { shareHall } from "../hall.ts";
 import { moveTo, shareConsole } from "../shared-console.ts";
 
@@ -59,3 +61,34 @@ test("an administrator finds a list with Ctrl-K on a phone, and types it with co
   const { settings } = await box.client.call("GET /api/v1/settings", {});
   assert.equal(settings.find(({ name }) => name === "snmp.networks")?.value, "- 127.0.0.0/8\n- ::1/128");
 });
+
+test(
+  "a site's administrator sees only that site's roles, and an auditor still reaches the log",
+  options,
+  async (t) => {
+    const { box } = await shared();
+    await box.client.call("PUT /api/v1/sites/{name}", { params: { name: "annex" }, body: {} });
+    await box.client.call("POST /api/v1/users", { body: { login: "ines", name: "Inès", site: "annex" } });
+    const params = { login: "ines" };
+    await box.client.call("PATCH /api/v1/users/{login}", {
+      params,
+      body: { roles: ["administrator"], scope: { sites: ["annex"] } },
+    });
+    await box.client.call("PUT /api/v1/users/{login}/password", { params, body: { password } });
+    const window = await openWindow(t, await openBrowser(t), {});
+    const { page } = window;
+    await signInDirectly(window, box, "ines");
+    await page.goto(`${box.ready.http}/admin/locks`);
+    const holders = page.locator("#roles").getByRole("link");
+    await holders.first().waitFor();
+    assert.deepEqual(await holders.allInnerTexts(), ["Inès"]);
+    await page.getByText("Rien n'est bloqué.").waitFor();
+    assert.equal(await page.locator("#privacy, #approvals").count(), 0);
+
+    await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["auditor"], scope: {} } });
+    await signInDirectly(window, box, "ines");
+    await page.goto(`${box.ready.http}/admin`);
+    await openConsolePage(page, "Réglages");
+    await page.waitForURL(/admin\/log$/);
+  },
+);

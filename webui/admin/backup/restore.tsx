@@ -1,20 +1,18 @@
-// Restores a backup in three steps: upload, preview and confirm. It also shows the equivalent shell command.
-import { Alert, Button, Group, List, Progress, Skeleton, Stack, Text } from "@mantine/core";
+// Restores a backup in three steps: upload, preview and confirm.
+import { Alert, Button, Group, Progress, Text } from "@mantine/core";
 import { IconFileImport } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl, UnreachableError } from "../../shared/api.ts";
-import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, PasswordField, SubmitButton } from "../../shared/form.tsx";
+import { HelpLink } from "../../shared/help.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { sendFile } from "../../shared/send-file.ts";
 import { ErrorAlert, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { useRestarting } from "../parts/restart.tsx";
 import { Section } from "../parts/section.tsx";
-import { aboutQuery } from "../diagnosis/queries.ts";
 import { BackupPreview } from "./restore-preview.tsx";
 import { useSearchParams } from "wouter";
 import { FileField } from "../parts/file-inputs.tsx";
@@ -27,31 +25,32 @@ export function RestoreSection() {
   useRestoreMark(isRestarting);
   const uploadedBackup = data?.brought;
   return (
-    <Stack>
-      <Section title={say("backup.restore")}>
-        {data?.failure !== undefined && !isRestarting && (
-          <ErrorAlert title={say("restore.failed")} role="alert">
-            {say("restore.failed.why")}
-            <Text mt="xs" style={{ overflowWrap: "anywhere" }}>
-              {data.failure}
-            </Text>
-          </ErrorAlert>
-        )}
-        {since !== undefined && !isRestarting && data !== undefined && data.failure === undefined && (
-          <SuccessAlert>{say("restore.done")}</SuccessAlert>
-        )}
-        {isRestarting ? (
-          <Alert color="yellow" icon={<IconFileImport aria-hidden />} role="status">
-            {say("restore.restarting")}
-          </Alert>
-        ) : uploadedBackup === undefined ? (
-          <BackupUploadForm />
-        ) : (
-          <BackupPreview key={uploadedBackup.id} backup={uploadedBackup} restarts={setSince} />
-        )}
-      </Section>
-      <RestoreCommand />
-    </Stack>
+    <Section title={say("backup.restore")}>
+      {data?.failure !== undefined && !isRestarting && (
+        <ErrorAlert title={say("restore.failed")} role="alert">
+          {say("restore.failed.why")}
+          <Text mt="xs" style={{ overflowWrap: "anywhere" }}>
+            {data.failure}
+          </Text>
+        </ErrorAlert>
+      )}
+      {since !== undefined && !isRestarting && data !== undefined && data.failure === undefined && (
+        <SuccessAlert>{say("restore.done")}</SuccessAlert>
+      )}
+      {isRestarting ? (
+        <Alert color="yellow" icon={<IconFileImport aria-hidden />} role="status">
+          {say("restore.restarting")}
+        </Alert>
+      ) : uploadedBackup === undefined ? (
+        <BackupUploadForm />
+      ) : (
+        <BackupPreview key={uploadedBackup.id} backup={uploadedBackup} restarts={setSince} />
+      )}
+      <Group gap="xs">
+        {say("restore.command")}
+        <HelpLink place="replacing#restore" />
+      </Group>
+    </Section>
   );
 }
 
@@ -124,29 +123,3 @@ function BackupUploadForm() {
     </Form>
   );
 }
-
-function RestoreCommand() {
-  const { say } = useWords();
-  const { data: about } = useQuery(aboutQuery);
-  return (
-    <Section title={say("restore.command")}>
-      <List type="ordered" spacing="xs">
-        <List.Item>{say("backup.restore.stop")}</List.Item>
-        <List.Item>{say("backup.restore.run")}</List.Item>
-        <List.Item>{say("backup.restore.start")}</List.Item>
-      </List>
-      {about ? (
-        <CopyField
-          label={say("backup.restore.command")}
-          value={`npx quoin restore quoin.backup --data ${quoteForShell(about.data)}`}
-        />
-      ) : (
-        <Skeleton h={62} />
-      )}
-    </Section>
-  );
-}
-
-/** Quotes a path for a shell, if it needs quoting. */
-const quoteForShell = (path: string): string =>
-  /^[\w/.-]+$/.test(path) ? path : `'${path.replaceAll("'", `'\\''`)}'`;

@@ -1,5 +1,5 @@
 // Fields for the box's secret at Microsoft and its key at Google, for mail and for directories.
-import { Group, SimpleGrid } from "@mantine/core";
+import { Anchor, FileButton, Group, SimpleGrid } from "@mantine/core";
 import { useState } from "react";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { type Bound, PasswordField, TextField } from "../../shared/form.tsx";
@@ -41,13 +41,13 @@ export function MicrosoftSecret({
           {...endsOn}
         />
       </SimpleGrid>
-      <UploadButton
-        variant="subtle"
-        onChange={(file) => void file?.text().then(setSecret)}
-        accept=".pem,.txt"
-      >
-        {say("source.cloud.certificate")}
-      </UploadButton>
+      <FileButton onChange={(file) => void file?.text().then(setSecret)} accept=".pem,.txt">
+        {(button) => (
+          <Anchor {...button} component="button" type="button" size="sm" ta="left">
+            {say("source.cloud.certificate")}
+          </Anchor>
+        )}
+      </FileButton>
     </>
   );
 }

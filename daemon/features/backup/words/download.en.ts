@@ -20,8 +20,4 @@ export const download = {
   "backup.made": "Backup done: {file}, {size}.",
   "backup.restore": "Restore",
   "backup.restore.what": "The current data is replaced with the backup's. A copy is kept.",
-  "backup.restore.stop": "Stop the box.",
-  "backup.restore.run": "In Quoin's folder, run the command below with your file's name.",
-  "backup.restore.command": "Command",
-  "backup.restore.start": "Start the box again, then sign in with your password from that time.",
 } as const;

@@ -26,9 +26,4 @@ export const download: Translation<typeof english> = {
   "backup.restore": "Restaurer",
   "backup.restore.what":
     "Les données actuelles sont remplacées par celles de la sauvegarde. Une copie est gardée.",
-  "backup.restore.stop": "Arrêtez le boîtier.",
-  "backup.restore.run":
-    "Dans le dossier de Quoin, lancez la commande ci-dessous, avec le nom de votre fichier.",
-  "backup.restore.command": "Commande",
-  "backup.restore.start": "Redémarrez le boîtier, puis connectez-vous avec votre mot de passe d'alors.",
 };

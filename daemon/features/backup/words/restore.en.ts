@@ -68,5 +68,5 @@ export const restore = {
   "restore.away": "Delete this file",
   "restore.sign-in": "Sign in with the login and password you had on the backup's day.",
   "restore.restarting": "The box is restarting with the backup. Then sign in again.",
-  "restore.command": "By command",
+  "restore.command": "You can also restore by command.",
 } as const;

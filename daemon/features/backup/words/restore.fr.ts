@@ -74,5 +74,5 @@ export const restore: Translation<typeof english> = {
   "restore.away": "Supprimer ce fichier",
   "restore.sign-in": "Connectez-vous avec l'identifiant et le mot de passe du jour de la sauvegarde.",
   "restore.restarting": "Le boîtier redémarre avec la sauvegarde. Reconnectez-vous ensuite.",
-  "restore.command": "En ligne de commande",
+  "restore.command": "On peut aussi restaurer en ligne de commande.",
 };
