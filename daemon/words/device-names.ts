@@ -12,3 +12,9 @@ export function nameDevice(
   const number = /\/.*-(\d+)$/.exec(name)?.[1];
   return label.charAt(0).toUpperCase() + label.slice(1) + (number ? ` ${number}` : "");
 }
+
+/** Adds the terminal: "Card reader 2 (hall)". */
+export const nameDeviceInFull = (
+  language: Language,
+  device: { readonly kind: string; readonly name: string },
+): string => `${nameDevice(language, device)} (${device.name.split("/")[0]})`;

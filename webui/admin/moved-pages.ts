@@ -8,6 +8,14 @@ const movedPages: Readonly<Record<string, NewAddress>> = {
   "/admin/privacy": "/admin/security#privacy",
   "/admin/locks": "/admin/security#locks",
   "/admin/library": "/admin/settings?settings=library",
+  "/admin/terminals": "/admin/devices",
+  "/admin/copiers": (query) => {
+    const moved = new URLSearchParams(query);
+    if (query.has("open")) moved.set("open", `copier:${query.get("open")}`);
+    if (query.has("add")) moved.set("add", "copier");
+    return `/admin/devices?${moved}`;
+  },
+  "/admin/queues/servers": "/admin/queues#print-servers",
   "/admin/jobs/printing": "/admin/jobs",
   "/admin/jobs/unclaimed": "/admin/jobs/review",
   "/admin/jobs/fields": "/admin/rules#fields",

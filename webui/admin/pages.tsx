@@ -13,7 +13,7 @@ import {
 import type { HelpAddress } from "../help/chapters.ts";
 import { backupPages } from "./backup/pages.tsx";
 import { boxRecords, clusterPages, statusPages } from "./cluster/pages.tsx";
-import { copierPages } from "./copiers/pages.tsx";
+import { devicePages } from "./devices/pages.tsx";
 import { ledgerPages, refundPages } from "./credit/pages.tsx";
 import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
@@ -29,7 +29,6 @@ import { findSettingLink } from "./parts/setting-links.ts";
 import { paymentContractPages, paymentPages } from "./payments/pages.tsx";
 import { peoplePages, peopleRecords, sitePages, unitPages, visitorPages } from "./people/pages.tsx";
 import { printRoomPages } from "./print-room/pages.tsx";
-import { printServerPages } from "./print-servers/pages.tsx";
 import { printerRecords } from "./printer-page/pages.tsx";
 import { pricePages, printerPages, queuePages } from "./printers/pages.tsx";
 import { closedMonthPages, reportEntries } from "./reports/pages.tsx";
@@ -38,7 +37,6 @@ import { signInPages } from "./sign-in/pages.tsx";
 import { aboutPages, logPages, servicePages } from "./diagnosis/pages.tsx";
 import { advancedPages, establishmentPages, securityPages } from "./settings/pages.tsx";
 import { listPages } from "./lists/pages.tsx";
-import { terminalPages } from "./terminals/pages.tsx";
 import { tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
 
@@ -66,10 +64,10 @@ const menu: readonly MenuHead[] = [
     tabs: [
       {
         key: "menu.by-place",
-        segments: [...printerPages, ...copierPages, ...terminalPages, ...clusterPages],
+        segments: [...devicePages, ...printerPages, ...clusterPages],
         linked: statusPages,
       },
-      { key: "admin.page.queues", topic: "queues", segments: [...queuePages, ...printServerPages] },
+      { key: "admin.page.queues", topic: "queues", segments: queuePages },
       { key: "admin.page.leases", topic: "leases", segments: leasePages },
     ],
   },

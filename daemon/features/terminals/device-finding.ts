@@ -2,11 +2,11 @@
 import { isPaymentFault } from "../../../devices/index.ts";
 import type { Key } from "../../words/en.ts";
 import { fill, type Language } from "../../words/say.ts";
-import { nameDevice } from "../../words/device-names.ts";
+import { nameDeviceInFull } from "../../words/device-names.ts";
 import type { DeviceCondition } from "./terminal-access.ts";
 
 export const deviceFacts = (device: DeviceCondition, language: Language) => ({
-  name: `${nameDevice(language, device)} (${device.name.split("/")[0]})`,
+  name: nameDeviceInFull(language, device),
   problem: device.problem ?? device.state,
   package: device.debianPackage ?? "",
 });

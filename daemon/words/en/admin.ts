@@ -115,10 +115,7 @@ export const admin = {
   "admin.queue.paused": "paused",
   "admin.queue.removed": "The queue {name} is removed.",
 
-  "admin.terminals.hint": "The places where people show their card.",
   "admin.terminals.add": "Add a terminal",
-  "admin.terminals.none": "No terminal yet.",
-  "admin.terminals.none.hint": "Add a card reader or screen.",
   "admin.terminal.name.hint": "The place: hall, library",
   "admin.terminal.printers.hint": "The printers next to it, the nearest first",
   "admin.screens": "Linked screens",
@@ -279,8 +276,4 @@ export const admin = {
   "admin.box.ipp": "Printing address",
   "admin.box.ipps": "The same, encrypted",
   "admin.box.no-ipps": "none: printing is not encrypted",
-  "admin.devices": "Devices",
-  "admin.devices.none": "No device plugged in.",
-  "admin.devices.none.hint": "Card readers and keypads will appear here.",
-  "admin.device.kind": "Type",
 } as const;

@@ -122,6 +122,7 @@ export const labels = {
   "device.ready": "ready",
   "device.absent": "not plugged in",
   "device.failed": "doesn't work",
+  "device.unknown": "unknown",
 
   "menu.home": "Home",
   "menu.jobs": "Jobs",

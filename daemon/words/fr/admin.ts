@@ -120,10 +120,7 @@ export const admin: Translation<typeof english> = {
   "admin.queue.paused": "en pause",
   "admin.queue.removed": "La file {name} est retirée.",
 
-  "admin.terminals.hint": "Les endroits où l'on présente sa carte.",
   "admin.terminals.add": "Ajouter un terminal",
-  "admin.terminals.none": "Aucun terminal pour l'instant.",
-  "admin.terminals.none.hint": "Ajoutez un lecteur de cartes ou un écran.",
   "admin.terminal.name.hint": "L'endroit : hall, bibliotheque",
   "admin.terminal.printers.hint": "Les imprimantes à côté, la plus proche d'abord",
   "admin.screens": "Écrans liés",
@@ -284,8 +281,4 @@ export const admin: Translation<typeof english> = {
   "admin.box.ipp": "Adresse d'impression",
   "admin.box.ipps": "La même, chiffrée",
   "admin.box.no-ipps": "aucune : l'impression n'est pas chiffrée",
-  "admin.devices": "Appareils",
-  "admin.devices.none": "Aucun appareil branché.",
-  "admin.devices.none.hint": "Les lecteurs de cartes et claviers s'afficheront ici.",
-  "admin.device.kind": "Type",
 };

@@ -125,6 +125,7 @@ export const labels: Translation<typeof english> = {
   "device.ready": "prêt",
   "device.absent": "non branché",
   "device.failed": "ne marche pas",
+  "device.unknown": "inconnu",
 
   "menu.home": "Accueil",
   "menu.jobs": "Impressions",

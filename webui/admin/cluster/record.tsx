@@ -36,13 +36,13 @@ import { Section } from "../parts/section.tsx";
 import { SettingGroupLink } from "../parts/setting-link.tsx";
 import { boxUrl } from "../parts/urls.ts";
 import { BoxFacts } from "../diagnosis/box-facts.tsx";
-import { DeviceTable } from "../diagnosis/devices.tsx";
 import { DiskEncryption } from "../updates/disk.tsx";
 import { UpdateSection } from "../updates/update.tsx";
 import { BoxPanel } from "./box-panel.tsx";
 import { BoxTimeline } from "./box-timeline.tsx";
 import { clusterQuery } from "./queries.ts";
 import { useRestartNotice } from "./restart-notice.tsx";
+import { nameDeviceInFull } from "../../../daemon/words/device-names.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
 import { CutPlanSection } from "./cut-plan.tsx";
@@ -194,7 +194,16 @@ function BoxDetails({ box, status }: Known) {
         <Allowed to="box.see">{box && <BoxFindings box={box} />}</Allowed>
         {box && box.role !== "alone" && isMember(box) && <CutPlanSection box={box.id} />}
         <BoxTimeline box={box} status={status} />
-        {status && <DeviceTable devices={status.devices} />}
+        {status?.devices[0] && (
+          <Section title={say("menu.printers")}>
+            <Facts
+              facts={status.devices.map((device) => [
+                nameDeviceInFull(words.language, device),
+                say(`device.${device.state}`),
+              ])}
+            />
+          </Section>
+        )}
         {status && (
           <Allowed to="settings.change">
             <Section title={say("admin.page.settings")}>

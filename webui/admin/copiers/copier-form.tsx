@@ -20,17 +20,8 @@ import { RemoveButton } from "../parts/remove.tsx";
 import { copiersQuery } from "./queries.ts";
 import { useIsInReach } from "../parts/permissions.tsx";
 
-export interface CopierProfile {
-  readonly interface: CopierView["interface"];
-  readonly name: string;
-  readonly title: string;
-  readonly brands: readonly string[];
-  readonly proof: CopierView["proof"];
-}
-
 interface Props {
   readonly copier?: CopierView;
-  readonly profiles: readonly CopierProfile[];
   readonly done: (name: string) => void;
 }
 
@@ -67,7 +58,7 @@ const toRequestBody = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...d
 
 const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/proposal", { body: { address } });
 
-export function CopierForm({ copier, profiles, done }: Props) {
+export function CopierForm({ copier, done }: Props) {
   const { say } = useWords();
   const form = useFields<CopierValues>({
     name: copier?.name ?? "",
@@ -101,7 +92,7 @@ export function CopierForm({ copier, profiles, done }: Props) {
     >
       {!copier && <NameInput {...form.bind("name")} hint={say("admin.terminal.name.hint")} />}
       <LocationFields form={form} />
-      <CountingFields form={form} profiles={profiles} />
+      <CountingFields form={form} />
       {copier && draft.interface === "counters" && (
         <CheckboxField
           label={say("admin.copier.ignore-scans")}
@@ -153,6 +144,7 @@ function LocationFields({ form }: PartProps) {
           )?.name;
           form.setValues({
             printer: value,
+            name: form.values.name || value,
             ...(host === "" ? {} : { address: host }),
             ...omitUndefined({ terminal: terminalName }),
           });
@@ -184,7 +176,8 @@ function LocationFields({ form }: PartProps) {
   );
 }
 
-function CountingFields({ form, profiles }: PartProps & Pick<Props, "profiles">) {
+function CountingFields({ form }: PartProps) {
+  const { data: { profiles = [] } = {} } = useQuery(copiersQuery);
   const { say } = useWords();
   const draft = form.values;
   const matchingProfiles = profiles.filter((profile) => profile.interface === draft.interface);

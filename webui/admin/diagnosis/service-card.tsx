@@ -51,7 +51,7 @@ export const servicePlaces: Readonly<Record<ServiceName, ServicePlace>> = {
   "mail-to-print": { Icon: IconMailForward, at: settingGroupUrl("mail-to-print") },
   guests: { Icon: IconIdBadge2, at: settingGroupUrl("guests"), turnOnAt: settingUrl("visits.open") },
   vouchers: { Icon: IconTicket, at: "/admin/vouchers", turnOnAt: "/admin/vouchers?add=1" },
-  copiers: { Icon: IconCopy, at: "/admin/copiers", turnOnAt: "/admin/copiers?add=1" },
+  copiers: { Icon: IconCopy, at: "/admin/devices", turnOnAt: "/admin/devices?add=copier" },
   scans: { Icon: IconScan, at: "/admin/scans", turnOnAt: "/admin/scans?add=1" },
   "print-room": { Icon: IconBook2, at: "/admin/orders", turnOnAt: "/admin/orders?add=1" },
   updates: { Icon: IconRefresh, at: thisBoxUrl },

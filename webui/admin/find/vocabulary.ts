@@ -14,10 +14,10 @@ export const otherNames: Readonly<Record<string, string>> = {
   "/admin/jobs/ended": "historique, qui a imprimé, history",
   "/admin/printers":
     "toner, encre, cartouche, bourrage, panne, papier, imprimante en panne, n'imprime pas, paper, paper jam, not printing, broken, ink, cartridge, jam, printer",
-  "/admin/queues": "file d'attente, pilote, airprint, queue, driver, intune, gpo",
-  "/admin/terminals":
-    "lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk, monnayeur, rendeur, distributeur, coin acceptor, hopper, vending machine",
-  "/admin/copiers": "photocopie, photocopieuse, photocopieur, photocopy, copier, panneau, panel",
+  "/admin/queues":
+    "file d'attente, pilote, airprint, queue, driver, intune, gpo, serveur d'impression, serveurs d'impression, print server",
+  "/admin/devices":
+    "terminal, terminaux, copieur, lecteur, borne, badgeuse, lecteur de badge, lecteur de carte, card reader, badge reader, kiosk, monnayeur, rendeur, distributeur, coin acceptor, hopper, vending machine, photocopie, photocopieuse, photocopieur, photocopy, copier, panneau, panel",
   "/admin/scans": "scanner, scan, numériser, fax, ocr, webdav, pdf/a",
   "/admin/leases": "location, loueur, loyer, facture, forfait, coût copie, leasing, lessor, rent, invoice",
   "/admin/orders": "reliure, tirage, commande, print room, binding",
@@ -134,7 +134,7 @@ export const acts: readonly Act[] = [
   },
   {
     name: "find.act.add-terminal",
-    at: "/admin/terminals?add=1",
+    at: "/admin/devices?add=terminal",
     permission: "printers.change",
     words: adding("terminal, lecteur, borne, reader"),
   },

@@ -13,7 +13,7 @@ import { WizardStep } from "./step.tsx";
 
 const otherWays = [
   ["online", "/admin/payments/contracts"],
-  ["coins", "/admin/terminals"],
+  ["coins", "/admin/devices"],
   ["vouchers", "/admin/vouchers"],
 ] as const;
 

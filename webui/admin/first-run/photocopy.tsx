@@ -1,7 +1,7 @@
 // Setup wizard step with all that a photocopy without an account needs: a copier that locks, coins and a screen.
 import { Anchor, Button, Skeleton, SimpleGrid, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -15,8 +15,10 @@ import { useWords } from "../../shared/words.tsx";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { CopierTrial } from "../copiers/copier-trial.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
-import { printersQuery, terminalsQuery } from "../parts/queries.ts";
+import { printersQuery } from "../parts/queries.ts";
+import { copierUrl } from "../parts/urls.ts";
 import { useConnections } from "../terminals/add-payment-device.tsx";
+import { placesQuery } from "../terminals/queries.ts";
 import { TerminalScreens } from "../terminals/screens.tsx";
 import { TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
@@ -41,7 +43,7 @@ export function PhotocopyStep({ isDone, next, back }: StepProps) {
 function Equipment() {
   const { say } = useWords();
   const { data, error } = useQuery(copiersQuery);
-  const { data: terminals } = useQuery(terminalsQuery);
+  const terminals = useQuery(placesQuery).data?.flatMap(({ terminal }) => terminal ?? []);
   const { data: printers } = useQuery(printersQuery);
   if (!data || !terminals || !printers) return error ? <ProblemNotice error={error} /> : <Skeleton h={320} />;
   const copier = data.copiers.find((each) => each.interface === "coin-box");
@@ -54,7 +56,7 @@ function Equipment() {
 
 interface PointProps {
   readonly printer: PrinterView;
-  readonly terminal: TerminalView;
+  readonly terminal: SiteTerminal;
   readonly copier: CopierView | undefined;
 }
 
@@ -110,13 +112,13 @@ function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: 
     <SimpleGrid cols={{ base: 1, md: 2 }} spacing="xl">
       <Stack gap={0} mt="xl">
         <CopierTrial copier={copier} startsAtOnce={!install.isIdle} />
-        <Anchor component={Link} href="/admin/copiers" size="sm">
+        <Anchor component={Link} href={copierUrl(copier.name)} size="sm">
           {say("first-run.photocopy.copier.change")}
         </Anchor>
         {!terminal.devices.some(({ payment }) => payment) && <ProblemNotice error={install.error} />}
         {isLocked && <TerminalDevices terminal={terminal} />}
       </Stack>
-      {isLocked && <TerminalScreens terminal={terminal.name} bindsAtOnce />}
+      {isLocked && <TerminalScreens terminal={terminal} bindsAtOnce />}
     </SimpleGrid>
   );
 }

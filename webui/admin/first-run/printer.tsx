@@ -115,7 +115,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
               <Text>{say("first-run.printer.anyway")}</Text>
             </>
           )}
-          <Anchor component={Link} href="/admin/queues/servers" size="sm">
+          <Anchor component={Link} href="/admin/queues#print-servers" size="sm">
             {say("first-run.printer.server")}
           </Anchor>
         </Stack>

@@ -33,10 +33,10 @@ const groups = {
   locale: { at: establishment, isOnPage: true, names: ["language", "timeZone", "currency"] },
 
   snmp: {
-    at: "/admin/printers",
+    at: "/admin/devices",
     names: under("snmp", "community networks port user authentication password encryption"),
   },
-  devices: { at: "/admin/printers", names: under("devices", "cctalkPin simulated") },
+  devices: { at: "/admin/devices", names: under("devices", "cctalkPin simulated") },
   cluster: { at: "/admin/boxes", names: under("cluster", "address listen standIn") },
 
   paper: { at: "/admin/reports/savings", names: under("paper", "sheetsPerTree source") },

@@ -11,10 +11,10 @@ export const jobUrl = (number: string): string => `/admin/jobs?open=${number}`;
 export const endedJobUrl = (id: string): string => `/admin/jobs/ended?open=${id}`;
 /** Returns the URL that opens a queue's drawer over the queue list. */
 export const queueUrl = (name: string): string => `/admin/queues?open=${encodeURIComponent(name)}`;
-/** Returns the URL that opens a terminal's drawer over the terminal list. */
-export const terminalUrl = (name: string): string => `/admin/terminals?open=${encodeURIComponent(name)}`;
-/** Returns the URL that opens a copier's drawer over the copier list. */
-export const copierAt = (name: string): string => `/admin/copiers?open=${encodeURIComponent(name)}`;
+/** Returns the URL that opens a terminal, or one of its devices by a name such as `hall/serial-line`. */
+export const terminalUrl = (name: string): string => `/admin/devices?open=${encodeURIComponent(name)}`;
+/** Returns the URL that opens a copier, or the record of the printer that is the same machine. */
+export const copierUrl = (name: string): string => terminalUrl(`copier:${name}`);
 /** Returns the URL that opens a prepared message in the reader's mail program (RFC 6068). */
 export const mailUrl = (subject: string, body: string): string =>
   `mailto:?${new URLSearchParams({ subject, body: body.replaceAll(/\r?\n/g, "\r\n") })}`.replaceAll(

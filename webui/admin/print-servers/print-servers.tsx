@@ -1,30 +1,36 @@
-// Page for existing print servers: either redirect their queues through the box, or only count their pages.
-import { Stack, Text, Title } from "@mantine/core";
-import type { ReactNode } from "react";
+// Section for existing print servers: either redirect their queues through the box, or only count their pages.
+import { Group, Stack } from "@mantine/core";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useApi } from "../../shared/queries.ts";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { PageHead } from "../parts/page-head.tsx";
+import { AsideButton } from "../parts/drawer.tsx";
+import { Section } from "../parts/section.tsx";
 import { CountedPrints } from "./counted-prints.tsx";
 import { WindowsServer } from "./windows-server.tsx";
 
-export function PrintServersPage() {
+const ways = [
+  ["linux", CupsCommands],
+  ["windows", WindowsServer],
+  ["counted", CountedPrints],
+] as const;
+
+export function PrintServers() {
   const { say } = useWords();
   return (
-    <>
-      <PageHead title={say("admin.page.print-servers")} hint={say("print-servers.hint")} />
-      <Stack gap="xl" maw={960}>
-        <Part title={say("print-servers.linux")} hint={say("print-servers.linux.hint")}>
-          <CupsCommands />
-        </Part>
-        <Part title={say("print-servers.windows")}>
-          <WindowsServer />
-        </Part>
-        <Part title={say("print-servers.counted")} hint={say("print-servers.counted.hint")}>
-          <CountedPrints />
-        </Part>
-      </Stack>
-    </>
+    <Section id="print-servers" title={say("admin.page.print-servers")}>
+      <Hint>{say("print-servers.hint")}</Hint>
+      <Group gap="xs">
+        {ways.map(([way, Content]) => (
+          <AsideButton key={way} label={say(`print-servers.${way}`)} width={860}>
+            <Stack gap="sm">
+              {way !== "windows" && <Hint>{say(`print-servers.${way}.hint`)}</Hint>}
+              <Content />
+            </Stack>
+          </AsideButton>
+        ))}
+      </Group>
+    </Section>
   );
 }
 
@@ -50,25 +56,5 @@ function CupsCommands() {
         value={`quoin print-server undo --all ${boxOptions}`}
       />
     </>
-  );
-}
-
-function Part({
-  title,
-  hint,
-  children,
-}: {
-  readonly title: string;
-  readonly hint?: string;
-  readonly children: ReactNode;
-}) {
-  return (
-    <Stack component="section" gap="sm">
-      <Title order={2} size="h4">
-        {title}
-      </Title>
-      {hint !== undefined && <Text c="dimmed">{hint}</Text>}
-      {children}
-    </Stack>
   );
 }

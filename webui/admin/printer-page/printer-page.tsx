@@ -1,9 +1,9 @@
-// The page of one printer: its state, jobs, readings, terminal, settings, prices, queues, rights and rules.
+// The page of one printer: its state, jobs, readings, copier, terminal, settings, prices and rights.
 import { Button, Skeleton } from "@mantine/core";
 import { IconTool } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useParams } from "wouter";
+import { useLocation, useParams } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { useApi } from "../../shared/queries.ts";
@@ -14,9 +14,11 @@ import { RightsTable } from "../who-may-what/rights.tsx";
 import { PrinterReadings } from "../meters/readings.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { usePermissions, useIsInReach, Withheld } from "../parts/permissions.tsx";
+import { slowPollMs } from "../parts/queries.ts";
 import { RecordHead } from "../parts/record.tsx";
 import { RecordTabs } from "../parts/tabs.tsx";
 import { unitQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
+import { printerUrl } from "../parts/urls.ts";
 import { usePrinterActions } from "../printers/printer-actions.tsx";
 import { PrinterCondition } from "../printers/printer-condition.tsx";
 import { PrinterCost } from "../printers/printer-cost.tsx";
@@ -25,10 +27,14 @@ import { PrinterQueues } from "../printers/printer-queues.tsx";
 import { PrinterSettings } from "../printers/printer-settings.tsx";
 import { describePrinter, formatSince } from "../printers/printer-state.tsx";
 import { printerHistoryQuery } from "../printers/queries.ts";
+import { placesQuery } from "../terminals/queries.ts";
 import { RepairRequest } from "./repair-request.tsx";
 import { Rerouting } from "./rerouting.tsx";
 
 const PrinterJobs = lazySection(() => import("./printer-jobs.tsx").then((file) => file.PrinterJobs));
+const CopierRecord = lazySection(() =>
+  import("../copiers/copier-record.tsx").then((file) => file.CopierRecord),
+);
 const PrinterTerminals = lazySection(() =>
   import("./printer-terminals.tsx").then((file) => file.PrinterTerminals),
 );
@@ -64,7 +70,11 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
   return (
     <>
       <RecordHead
-        crumbs={[{ at: "/admin/printers", label: say("admin.page.printers") }, ...siteCrumbs]}
+        crumbs={[
+          { at: "/admin/devices", label: say("menu.printers") },
+          { at: "/admin/printers", label: say("admin.page.printers") },
+          ...siteCrumbs,
+        ]}
         title={title}
         state={
           <StatusBadge tone={tone} isPill>
@@ -96,6 +106,9 @@ function PrinterTabs({ printer, waiting }: { readonly printer: PrinterView; read
   const { say } = useWords();
   const may = usePermissions();
   const { name, title = name } = printer;
+  const [, navigate] = useLocation();
+  const { data: places = [] } = useQuery({ ...placesQuery, refetchInterval: slowPollMs });
+  const copiers = places.flatMap((place) => place.copiers).filter((copier) => copier.printer === name);
   const mayPrice = may("local.change");
   const rights = (
     <>
@@ -120,6 +133,13 @@ function PrinterTabs({ printer, waiting }: { readonly printer: PrinterView; read
           panel: <PrinterJobs printer={name} which="ended" />,
         },
         { key: "readings", label: say("meter.tab"), panel: <PrinterReadings printer={name} /> },
+        copiers.length > 0 && {
+          key: "copier",
+          label: say("devices.copier"),
+          panel: copiers.map((copier) => (
+            <CopierRecord key={copier.name} copier={copier} done={() => navigate(printerUrl(name))} />
+          )),
+        },
         may("equipment.change") && {
           key: "terminal",
           label: say("printer.tab.terminal"),

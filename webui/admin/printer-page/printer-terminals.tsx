@@ -7,9 +7,9 @@ import { LongSelect } from "../../shared/long-select.tsx";
 import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
-import { terminalsQuery } from "../parts/queries.ts";
 import { Section } from "../parts/section.tsx";
 import { terminalUrl } from "../parts/urls.ts";
+import { placesQuery } from "../terminals/queries.ts";
 import { TerminalScreens } from "../terminals/screens.tsx";
 import { TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
@@ -18,9 +18,10 @@ import { UnlessShared } from "../parts/permissions.tsx";
 export function PrinterTerminals({ printer }: { readonly printer: string }) {
   const { say } = useWords();
   const aside = useAside({ keepsTab: true });
-  const { data, error } = useQuery(terminalsQuery);
+  const { data, error } = useQuery(placesQuery);
   if (!data) return error ? <LoadError error={error} /> : <Skeleton h={240} />;
   const terminals = data
+    .flatMap(({ terminal }) => terminal ?? [])
     .filter(({ printers }) => printers.includes(printer))
     .sort((a, b) => a.printers.indexOf(printer) - b.printers.indexOf(printer));
   const terminal = terminals.find(({ name }) => name === aside.open) ?? terminals[0];
@@ -64,9 +65,9 @@ export function PrinterTerminals({ printer }: { readonly printer: string }) {
         }
       >
         <UnlessShared thing={terminal}>
-          <SimpleGrid cols={{ base: 1, md: 2 }} spacing={48} verticalSpacing={0} mt={-16}>
+          <SimpleGrid cols={{ base: 1, md: 2 }} spacing={48}>
             <TerminalDevices terminal={terminal} />
-            <TerminalScreens terminal={name} />
+            <TerminalScreens terminal={terminal} />
           </SimpleGrid>
         </UnlessShared>
       </Section>

@@ -1,4 +1,4 @@
-// Generic drawing of a printer. It colours only what the printer reports: a jammed sheet, an open door, an empty
+// Generic drawings of devices. Only what a printer reports is coloured: a jammed sheet, an open door, an empty
 // tray and its toners.
 import type { CurrentAlertView, PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import classes from "./printer-drawing.module.css";
@@ -88,15 +88,16 @@ const Marks = ({ marks, places }: MarksProps) =>
 interface Props {
   readonly printer: PrinterView;
   readonly size: number;
+  readonly copies?: boolean;
   readonly marks?: readonly DrawingMark[];
 }
 
-export function PrinterDrawing({ printer, size, marks = [] }: Props) {
+export function PrinterDrawing({ printer, size, copies, marks = [] }: Props) {
   const { paperLevels = [], alerts = [] } = printer;
   const reported = paperLevels.filter(({ state }) => state !== "other").slice(0, maxTrays);
   const emptyTrays = reported.length === 0 ? [false] : reported.map(isTrayEmpty);
   const reasons = [...printer.reasons, ...alerts.flatMap((alert) => alert.reasons)];
-  const isCopier = reported.length > 1;
+  const isCopier = copies || reported.length > 1;
   const height = emptyTrays.length * trayHeight + 13;
   const fullHeight = height + (isCopier ? 13 : 0);
   return (
@@ -170,3 +171,46 @@ export function PrinterDrawing({ printer, size, marks = [] }: Props) {
     </svg>
   );
 }
+
+const deviceShapes = {
+  printer: (
+    <>
+      <Block at={[2, 0, 0]} size={[26, 16, 26]} />
+      <Face kind="dark" corners={frontOf(5, 17, 20, 5)} />
+    </>
+  ),
+  terminal: (
+    <>
+      <Block at={[8, 2, 0]} size={[16, 10, 3]} />
+      <Block at={[0, 4, 5]} size={[32, 3, 22]} kind="dark" />
+      <Face kind="screen" corners={frontOf(2, 7, 28, 18, 4)} />
+    </>
+  ),
+  reader: (
+    <>
+      <Block at={[2, 0, 0]} size={[24, 16, 5]} />
+      <Face kind="dark" corners={topOf([5, 3, 5], 18, 10)} />
+      <Face kind="top" corners={frontOf(6, 10, 18, 12, 8)} />
+    </>
+  ),
+  payment: (
+    <>
+      <Block at={[7, 0, 0]} size={[18, 12, 30]} />
+      <Face kind="screen" corners={frontOf(10, 21, 12, 5)} />
+      <Face kind="dark" corners={frontOf(11, 4, 10, 5)} />
+    </>
+  ),
+  box: (
+    <>
+      <Block at={[0, 0, 2]} size={[28, 16, 8]} />
+      <Face kind="screen" corners={topOf([9, 5, 10], 10, 6)} />
+      <Face kind="dark" corners={frontOf(14, 5, 11, 2)} />
+    </>
+  ),
+};
+
+export const DeviceDrawing = ({ kind }: { readonly kind: keyof typeof deviceShapes }) => (
+  <svg className={classes.drawing} width={48} height={52} viewBox="-6 -42 56 56" aria-hidden="true">
+    {deviceShapes[kind]}
+  </svg>
+);

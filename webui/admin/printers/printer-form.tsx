@@ -2,10 +2,13 @@
 import { Alert, Group, Select } from "@mantine/core";
 import { IconCircleCheck, IconPlugConnectedX } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
+import { useLocation } from "wouter";
+import type { FoundPrinter } from "../../../daemon/features/printers/routes/discovery.ts";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
 import { type Answer, callApi, Problem } from "../../shared/api.ts";
+import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { type Bound, Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
@@ -15,6 +18,7 @@ import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { type NameAndTitle, TitledNameInput, titleToStore } from "../parts/name-input.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { printerUrl } from "../parts/urls.ts";
 import { reportsNoCapabilities } from "./capability-fields.tsx";
 import { PrinterSearch } from "./find-printer.tsx";
 import { type AccountingFields, PrinterAccounting } from "./printer-accounting.tsx";
@@ -133,6 +137,29 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
         <SubmitButton>{say("admin.printers.add")}</SubmitButton>
       </Group>
     </Form>
+  );
+}
+
+/** Adds a printer that the box has found, with the form's defaults, and opens its record. */
+export function InstallPrinterButton({ found }: { readonly found: FoundPrinter }) {
+  const { say } = useWords();
+  const [, navigate] = useLocation();
+  const site = useDefaultSite();
+  const { join } = useQueueToJoin(undefined, () => undefined);
+  const { uri, suggested: name, suggestedTitle: title = name } = found;
+  const add = useAction(async () => {
+    const body = { uri, title, version: 0, ...(site === "" ? {} : { site }) };
+    await callApi("PUT /api/v1/printers/{printer}", { params: { printer: name }, body });
+    await join({ name, title });
+    navigate(printerUrl(name));
+  });
+  return (
+    <>
+      <ActionButton action={add} size="xs" variant="filled">
+        {say("devices.install")}
+      </ActionButton>
+      <ProblemNotice error={add.error} />
+    </>
   );
 }
 

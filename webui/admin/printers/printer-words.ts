@@ -1,6 +1,7 @@
 // Labels for printer states and terminal devices, shared by all pages.
 import { useCallback } from "react";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import { nameDevice } from "../../../daemon/words/device-names.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 
 const states = ["idle", "processing", "stopped", "unreachable"] as const;
@@ -23,19 +24,8 @@ export function usePrinterStateLabel(): (state: string, uri?: string) => string 
   );
 }
 
-const deviceKinds = ["reader", "keypad", "display", "cash", "card-terminal", "vending", "dispenser"] as const;
-
-/** Returns the label for a kind of device. An unknown keyword is returned unchanged. */
-export function formatDeviceKind({ say }: Pick<Words, "say">, kind: string): string {
-  const known = deviceKinds.find((each) => each === kind);
-  return known ? say(`device.${known}`) : kind;
-}
-
 /** Lists the labels of a terminal's devices, such as reader, keypad, coin acceptor and screen. */
-export const listTerminalDevices = (
-  words: Pick<Words, "say">,
-  { devices, screens }: TerminalView,
-): string[] => [
-  ...new Set(devices.map(({ kind }) => formatDeviceKind(words, kind))),
+export const listTerminalDevices = (words: Words, { devices, screens }: TerminalView): string[] => [
+  ...new Set(devices.map(({ kind }) => nameDevice(words.language, { kind }))),
   ...(screens > 0 ? [words.say("admin.terminal.screens", { n: screens })] : []),
 ];

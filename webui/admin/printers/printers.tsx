@@ -17,7 +17,6 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { printersQuery, statusQuery, terminalsQuery } from "../parts/queries.ts";
 import { printerUrl } from "../parts/urls.ts";
-import { NewPrintersNotice } from "./new-printers.tsx";
 import { PrinterForm } from "./printer-form.tsx";
 import { describePrinter, describeStopReasons, PrinterState } from "./printer-state.tsx";
 import { listTerminalDevices } from "./printer-words.ts";
@@ -58,9 +57,6 @@ export function PrintersPage() {
   return (
     <>
       <PageHead title={say("admin.page.printers")}>{addButton}</PageHead>
-      <Allowed to="printers.change">
-        <NewPrintersNotice />
-      </Allowed>
       <DataTable
         name={say("admin.page.printers")}
         columns={columns}

@@ -1,8 +1,7 @@
 // Queues page: lists the queues with their modes and the URIs that users print to.
-import { Anchor, Badge, Button, Group, Stack, Text } from "@mantine/core";
+import { Anchor, Group, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
 import { Link } from "wouter";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -11,13 +10,14 @@ import { CopyField } from "../../shared/copy-field.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, AsideButton, type AsideControls, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, UnlessShared, usePermissions } from "../parts/permissions.tsx";
+import { PrintServers } from "../print-servers/print-servers.tsx";
 import { PlainPrinting } from "./plain-printing.tsx";
 import { queuesQuery } from "./queries.ts";
 import { Overruns } from "./queue-driver.tsx";
@@ -32,24 +32,20 @@ export function QueuesPage() {
   const { data: queues, error } = useQuery(queuesQuery);
   const mayMakeDefault = usePermissions()("queues.change");
   const aside = useAside();
-  const [isZoneOpen, setZoneOpen] = useState(false);
-  const [isWindowsOpen, setWindowsOpen] = useState(false);
   const selected = queues?.find(({ name }) => name === aside.open);
   if (error && !queues) return <LoadError error={error} />;
   return (
     <>
       <PageHead title={say("admin.page.queues")} hint={say("admin.queues.hint")}>
-        <Group gap="sm">
-          <Button variant="default" onClick={() => setWindowsOpen(true)}>
-            {say("deploy.title")}
-          </Button>
-          <Allowed to="queues.change">
-            <Button variant="default" onClick={() => setZoneOpen(true)}>
-              {say("admin.queues.zone")}
-            </Button>
-          </Allowed>
-          <AddButton onClick={aside.add}>{say("admin.queues.add")}</AddButton>
-        </Group>
+        <AsideButton label={say("deploy.title")}>
+          {queues && <WindowsComputers queues={queues} />}
+        </AsideButton>
+        <Allowed to="queues.change">
+          <AsideButton label={say("admin.queues.zone")} width={720}>
+            <DnsZone />
+          </AsideButton>
+        </Allowed>
+        <AddButton onClick={aside.add}>{say("admin.queues.add")}</AddButton>
       </PageHead>
       <Allowed to="queues.change">
         <Overruns />
@@ -64,12 +60,9 @@ export function QueuesPage() {
       <Allowed to="jobs.see">
         <PlainPrinting />
       </Allowed>
-      <Aside title={say("admin.queues.zone")} opened={isZoneOpen} close={() => setZoneOpen(false)} size={720}>
-        <DnsZone />
-      </Aside>
-      <Aside title={say("deploy.title")} opened={isWindowsOpen} close={() => setWindowsOpen(false)}>
-        {queues && <WindowsComputers queues={queues} />}
-      </Aside>
+      <Allowed to="queues.change">
+        <PrintServers />
+      </Allowed>
       <Aside title={say("admin.queues.add")} opened={aside.adding} close={aside.close}>
         {queues && <QueueForm first={mayMakeDefault && queues.length === 0} done={aside.close} />}
       </Aside>
@@ -159,29 +152,11 @@ function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Colu
           <Anchor component={Link} href={addressOf(name)} fw={550}>
             {title}
           </Anchor>
-          {isDefault && (
-            <Badge
-              variant="light"
-              color="gray"
-              miw="max-content"
-              c="var(--mantine-color-text)"
-              tt="none"
-              fw={550}
-            >
-              {say("admin.queue.default")}
-            </Badge>
-          )}
+          {isDefault && <Hint>{say("admin.queue.default")}</Hint>}
           {(closed || paused) && (
-            <Badge
-              variant="light"
-              color="orange"
-              miw="max-content"
-              c="var(--mantine-color-text)"
-              tt="none"
-              fw={550}
-            >
+            <StatusBadge tone="waiting">
               {say(closed ? "admin.queue.closed" : "admin.queue.paused")}
-            </Badge>
+            </StatusBadge>
           )}
         </Group>
       ),

@@ -6,7 +6,8 @@ import type {
   PaymentKind,
   PaymentOptions,
 } from "../../../daemon/features/terminals/routes/payment-options.ts";
-import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
+import { nameDevice } from "../../../daemon/words/device-names.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
@@ -14,12 +15,12 @@ import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { formatDevice, listReaders, paymentKinds, toNewDevice } from "./device-names.ts";
+import { atBoxOf, listReaders, paymentKinds, toNewDevice } from "./device-names.ts";
 import { CoinLineFields, PaymentFields } from "./payment-fields.tsx";
 import { pluggedInDevicesQuery } from "./queries.ts";
 
-export function AddPaymentDevice({ terminal }: { readonly terminal: TerminalView }) {
-  const { say } = useWords();
+export function AddPaymentDevice({ terminal }: { readonly terminal: SiteTerminal }) {
+  const { say, language } = useWords();
   const [kind, setKind] = useState<PaymentKind>();
   const missing = paymentKinds.filter((each) => !terminal.devices.some((device) => device.kind === each));
   const other = missing.find((each) => each !== "cash");
@@ -50,7 +51,7 @@ export function AddPaymentDevice({ terminal }: { readonly terminal: TerminalView
             <Radio
               key={each}
               value={each}
-              label={say(`payment-device.kind.${each}`)}
+              label={nameDevice(language, { kind: each })}
               description={say(`payment-device.models.${each}`)}
             />
           ))}
@@ -63,6 +64,7 @@ export function AddPaymentDevice({ terminal }: { readonly terminal: TerminalView
 
 interface Connection {
   readonly label: string;
+  readonly box?: string;
   readonly way: "cable" | "network" | "simulated";
   readonly body: Partial<ReturnType<typeof toNewDevice>>;
 }
@@ -73,16 +75,19 @@ const simulatedDrivers: Partial<Record<PaymentKind, string>> = {
 };
 
 /** Lists where a device of this kind may be, the likeliest first. Undefined until the box has answered. */
-export function useConnections(kind: PaymentKind): readonly Connection[] | undefined {
+export function useConnections(kind: PaymentKind, box?: string): readonly Connection[] | undefined {
   const { say } = useWords();
   const { data } = useQuery(pluggedInDevicesQuery);
   if (!data) return undefined;
   const connections = data.devices
+    .filter((device) => box === undefined || device.box === box)
     .toSorted((a, b) => Number(b.kind === kind) - Number(a.kind === kind))
-    .flatMap((device): Connection[] => {
+    .flatMap((device, index, all): Connection[] => {
       const fit = device.could?.find((each) => each.kind === kind);
-      const label = [formatDevice(device), device.serialNumber].filter(Boolean).join(" · ");
-      return fit ? [{ label, way: "cable", body: toNewDevice({ ...device, ...fit }) }] : [];
+      const { name = say("payment-device.adapter") } = device;
+      const twins = all.slice(0, index).filter((other) => other.name === device.name).length;
+      const label = twins > 0 ? `${name} (${twins + 1})` : name;
+      return fit ? [{ ...device, label, way: "cable", body: toNewDevice({ ...device, ...fit }) }] : [];
     });
   if (kind === "dispenser") connections.push({ label: "Moxa ioLogik E1214", way: "network", body: {} });
   const driver = data.simulated && simulatedDrivers[kind];
@@ -92,14 +97,14 @@ export function useConnections(kind: PaymentKind): readonly Connection[] | undef
 }
 
 interface FormProps {
-  readonly terminal: TerminalView;
+  readonly terminal: SiteTerminal;
   readonly kind: PaymentKind;
   readonly close: () => void;
 }
 
 function NewDeviceForm({ terminal, kind, close }: FormProps) {
   const { say } = useWords();
-  const connections = useConnections(kind);
+  const connections = useConnections(kind, terminal.devices[0]?.box);
   const form = useFields({ label: "", address: "", options: undefined as PaymentOptions | undefined });
   const { label, address, options } = form.values;
   const set = (changes: PaymentOptions): void => form.setValues({ options: { ...options, ...changes } });
@@ -112,7 +117,7 @@ function NewDeviceForm({ terminal, kind, close }: FormProps) {
   };
   const add = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
-    { params: { terminal: terminal.name }, body },
+    { params: { terminal: terminal.name }, ...atBoxOf({ ...terminal, ...chosen }), body },
     close,
   );
   return (

@@ -1,7 +1,8 @@
 // How the console names a terminal's devices, to people and to the box.
 import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
-import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import type { SiteDevice, SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
+import type { Words } from "../../shared/words.tsx";
 
 export const paymentKinds = ["cash", "card-terminal", "vending", "dispenser"] as const;
 
@@ -13,18 +14,25 @@ export const toNewDevice = ({ driver, kind, vendorId, productId, serialNumber, p
   ...omitUndefined({ serialNumber, port, kind: paymentKinds.find((each) => each === kind) }),
 });
 
-/**
- * Formats a device as "ACS ACR122U (072f:2200)", adding the port if two are alike. A reader that is not on
- * USB has only a name.
- */
-export function formatDevice({ name, vendorId, productId, port }: PluggedInView): string {
-  if (name !== undefined && name === port) return name;
-  const ids = port === undefined ? `${vendorId}:${productId}` : `${vendorId}:${productId}, ${port}`;
-  return name === undefined ? ids : `${name} (${ids})`;
-}
+/** Returns the part of a request that sends it on to the box of a device or of a terminal. */
+export const atBoxOf = ({ box }: { readonly box?: string }) => ({ query: omitUndefined({ box }) });
+
+const tones = { ready: "ready", absent: "cutoff", failed: "needs", unknown: "unknown" } as const;
+
+export const describeDevice = ({ say }: Words, { state }: Pick<SiteDevice, "state">) => ({
+  tone: tones[state],
+  label: say(`device.${state}`),
+});
 
 /** Strips the terminal from a device's full name: hall/keyboard-wedge becomes keyboard-wedge. */
-export const shortDeviceNameOf = (name: string): string => name.slice(name.indexOf("/") + 1);
+const shortDeviceNameOf = (name: string): string => name.slice(name.indexOf("/") + 1);
 
-export const listReaders = ({ devices }: TerminalView): string[] =>
+/** Returns the parts of a request that name a device. */
+export const addressDevice = (terminal: SiteTerminal, device: SiteDevice) => ({
+  params: { terminal: terminal.name, device: shortDeviceNameOf(device.name) },
+  ...atBoxOf(device),
+});
+export type DeviceAddress = ReturnType<typeof addressDevice>;
+
+export const listReaders = ({ devices }: SiteTerminal): string[] =>
   devices.filter(({ kind }) => kind === "reader").map(({ name }) => shortDeviceNameOf(name));

@@ -1,36 +1,28 @@
 // Shows what a terminal's payment device takes and gives, with its trial and the form that changes it.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PaymentDeviceView } from "../../../daemon/features/terminals/routes/payment-options.ts";
-import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { terminalsQuery } from "../parts/queries.ts";
-import { listReaders } from "./device-names.ts";
+import { type DeviceAddress, listReaders } from "./device-names.ts";
 import { PaymentFields } from "./payment-fields.tsx";
 
 interface Props {
-  readonly terminal: TerminalView;
-  /** The device's name within its terminal. */
-  readonly device: string;
+  readonly terminal: SiteTerminal;
+  readonly device: DeviceAddress;
   readonly payment: PaymentDeviceView;
 }
 
-/** Refresh interval while somebody waits for a device that they have just added or changed. */
-const startingPollMs = 1_500;
-
-export function PaymentDevice({ isReady, ...props }: Props & { readonly isReady: boolean }) {
+export function PaymentDevice(props: Props) {
   const { say, money } = useWords();
   const { kind, takes, gives, options, simulated } = props.payment;
   const [isEditing, setEditing] = useState(false);
-  useQuery({ ...terminalsQuery, refetchInterval: startingPollMs, enabled: !isReady });
-  const params = { terminal: props.terminal.name };
-  const trial = useApiAction("POST /api/v1/terminals/{terminal}/coin-trial", { params });
+  const trial = useApiAction("POST /api/v1/terminals/{terminal}/coin-trial", props.device);
   const list = (amounts: readonly number[]) => ({ values: amounts.map((each) => money(each)).join(" · ") });
   if (isEditing) return <ChangeForm {...props} close={() => setEditing(false)} />;
   return (
@@ -51,7 +43,7 @@ export function PaymentDevice({ isReady, ...props }: Props & { readonly isReady:
           {trial.data?.sentence ?? say("payment-device.trial.insert")}
         </Alert>
       )}
-      {trial.isPending && simulated && <SimulatedCoins {...params} values={takes} />}
+      {trial.isPending && simulated && <SimulatedCoins {...props} />}
       <ProblemNotice error={trial.error} />
       <Group gap="xs">
         {takes.length > 0 && (
@@ -69,21 +61,15 @@ export function PaymentDevice({ isReady, ...props }: Props & { readonly isReady:
   );
 }
 
-function SimulatedCoins({
-  terminal,
-  values,
-}: {
-  readonly terminal: string;
-  readonly values: readonly number[];
-}) {
+function SimulatedCoins({ device, payment }: Props) {
   const { money } = useWords();
   const insert = useApiAction("POST /api/v1/terminals/{terminal}/coins", (amount: number) => ({
-    params: { terminal },
+    ...device,
     body: { amount },
   }));
   return (
     <Group gap="xs">
-      {values.map((value) => (
+      {payment.takes.map((value) => (
         <Button key={value} variant="default" size="compact-sm" onClick={() => insert.mutate(value)}>
           {money(value)}
         </Button>
@@ -100,7 +86,7 @@ function ChangeForm({ terminal, device, payment, close }: Props & { readonly clo
   const hasAddress = payment.address !== undefined;
   const save = useApiAction(
     "PATCH /api/v1/terminals/{terminal}/devices/{device}",
-    { params: { terminal: terminal.name, device }, body: hasAddress ? { address, options } : { options } },
+    { ...device, body: hasAddress ? { address, options } : { options } },
     close,
   );
   return (

@@ -10,24 +10,22 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { NameInput } from "../parts/name-input.tsx";
+import type { DeviceAddress } from "./device-names.ts";
 import { readerProfilesQuery } from "./queries.ts";
 import { Allowed } from "../parts/permissions.tsx";
 
 interface Props {
-  readonly terminal: string;
-  /** The reader's name within its terminal, such as keyboard-wedge. */
-  readonly device: string;
+  readonly device: DeviceAddress;
   readonly profile: string | undefined;
 }
 
-export function ReaderProfile({ terminal, device, profile }: Props) {
+export function ReaderProfile({ device, profile }: Props) {
   const { say } = useWords();
   const { data: profiles = [] } = useQuery(readerProfilesQuery);
   const [isLearning, setLearning] = useState(false);
-  const params = { terminal, device };
   const setProfile = useApiAction(
     "PATCH /api/v1/terminals/{terminal}/devices/{device}",
-    (name: string | null) => ({ params, body: { profile: name } }),
+    (name: string | null) => ({ ...device, body: { profile: name } }),
     () => setLearning(false),
   );
   const current = profiles.find(({ name }) => name === profile);
@@ -44,7 +42,7 @@ export function ReaderProfile({ terminal, device, profile }: Props) {
       />
       <ProblemNotice error={setProfile.error} />
       {isLearning ? (
-        <ProfileLearning terminal={terminal} use={(name) => setProfile.mutate(name)} />
+        <ProfileLearning device={device} use={(name) => setProfile.mutate(name)} />
       ) : (
         <Allowed to="queues.change">
           <Group>
@@ -59,18 +57,17 @@ export function ReaderProfile({ terminal, device, profile }: Props) {
 }
 
 function ProfileLearning({
-  terminal,
+  device,
   use,
 }: {
-  readonly terminal: string;
+  readonly device: DeviceAddress;
   readonly use: (profile: string) => void;
 }) {
   const { say } = useWords();
   const form = useFields({ number: "" });
   const { number } = form.values;
-  const params = { terminal };
   const reading = useApiAction("POST /api/v1/terminals/{terminal}/forms", {
-    params,
+    ...device,
     body: number.trim() === "" ? {} : { number: number.trim() },
   });
   const { data: found } = reading;

@@ -1,6 +1,6 @@
 // Lists the screens paired with a terminal. The pairing URL is shown only once, because any browser that
 // opens it acts as that terminal.
-import { Alert, Box, Button, Group, Skeleton, Stack, Text, Title } from "@mantine/core";
+import { Alert, Box, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconDeviceTablet } from "@tabler/icons-react";
 import { useEffect } from "react";
 import Code from "../../shared/qr-code.tsx";
@@ -10,30 +10,29 @@ import { CopyField } from "../../shared/copy-field.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { Section } from "../parts/section.tsx";
+import { atBoxOf } from "./device-names.ts";
 
 interface Props {
-  readonly terminal: string;
+  readonly terminal: { readonly name: string; readonly box?: string };
   /** Shows the address for a first screen without being asked. */
   readonly bindsAtOnce?: boolean;
 }
 
 export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
   const { say, when } = useWords();
-  const params = { terminal };
+  const params = { terminal: terminal.name };
   const { data } = useApi("GET /api/v1/terminals/{terminal}/screens", { params });
-  const bind = useApiAction("POST /api/v1/terminals/{terminal}/screens", { params });
+  const bind = useApiAction("POST /api/v1/terminals/{terminal}/screens", { params, ...atBoxOf(terminal) });
   const unbind = useApiAction("DELETE /api/v1/terminals/{terminal}/screens/{screen}", (screen: string) => ({
-    params: { terminal, screen },
+    params: { ...params, screen },
   }));
   const isDue = bindsAtOnce && bind.isIdle && data?.screens.length === 0;
   useEffect(() => {
     if (isDue) bind.mutate();
   }, [isDue, bind.mutate]);
   return (
-    <Stack mt="xl" component="section" gap="sm">
-      <Title order={2} size="h4">
-        {say("admin.screens")}
-      </Title>
+    <Section title={say("admin.screens")}>
       <Hint>{say("admin.screens.hint")}</Hint>
       {!data && <Skeleton h={40} />}
       {data?.screens.length === 0 && <Text>{say("admin.screens.none")}</Text>}
@@ -67,6 +66,6 @@ export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
           {say("admin.screens.bind")}
         </ActionButton>
       </Group>
-    </Stack>
+    </Section>
   );
 }

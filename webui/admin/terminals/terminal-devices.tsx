@@ -1,109 +1,101 @@
 // Lists a terminal's devices with their state and last activity. Card numbers are never shown.
-import { Button, Group, Stack, Text, Title } from "@mantine/core";
-import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
+import { Alert, Button, Group, Stack, Text } from "@mantine/core";
+import { useQuery } from "@tanstack/react-query";
+import { useState } from "react";
+import type { SiteDevice, SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
+import { nameDevice } from "../../../daemon/words/device-names.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import type { Tone } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
-import { formatDeviceKind } from "../printers/printer-words.ts";
+import { AdvancedSection } from "../parts/advanced.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { Section } from "../parts/section.tsx";
 import { AddPaymentDevice } from "./add-payment-device.tsx";
-import { shortDeviceNameOf } from "./device-names.ts";
+import { addressDevice, atBoxOf, describeDevice } from "./device-names.ts";
 import { PaymentDevice } from "./payment-device.tsx";
+import { placesQuery } from "./queries.ts";
 import { ReaderProfile } from "./reader-profile.tsx";
 
-const tones: Readonly<Record<TerminalView["devices"][number]["state"], Tone>> = {
-  ready: "ready",
-  absent: "cutoff",
-  failed: "needs",
-};
+interface Props {
+  readonly terminal: SiteTerminal;
+}
 
-export function TerminalDevices({ terminal }: { readonly terminal: TerminalView }) {
-  const { say, date } = useWords();
+export function TerminalDevices({ terminal }: Props) {
+  const { say } = useWords();
   return (
-    <Stack mt="xl" component="section" gap="sm">
-      <Title order={2} size="h4">
-        {say("admin.terminal.devices")}
-      </Title>
+    <Section title={say("admin.terminal.devices")}>
       {terminal.devices.length === 0 && <Text>{say("admin.terminal.devices.none")}</Text>}
-      {terminal.devices.map(
-        ({ name, kind, state, sentence, changedAt, heardAt, droppedAt, droppedAs, profile, payment }) => (
-          <Stack key={name} gap={2}>
-            <Group gap="xs">
-              <Text fw={550}>{formatDeviceKind({ say }, kind)}</Text>
-              <StatusBadge tone={tones[state]}>{say(`device.${state}`)}</StatusBadge>
-            </Group>
-            <Hint style={{ overflowWrap: "anywhere" }}>
-              {[
-                payment?.simulated ? say("payment-device.simulated") : payment ? payment.address : name,
-                changedAt === undefined
-                  ? undefined
-                  : say("admin.terminal.device.since", { at: date(changedAt) }),
-              ]
-                .filter((part) => part !== undefined)
-                .join(" · ")}
-            </Hint>
-            {sentence !== undefined && <Text size="sm">{sentence}</Text>}
-            {payment ? (
-              <PaymentDevice
-                terminal={terminal}
-                device={shortDeviceNameOf(name)}
-                payment={payment}
-                isReady={state === "ready"}
-              />
-            ) : (
-              <Text size="sm">
-                {heardAt === undefined
-                  ? say("admin.terminal.device.silent")
-                  : say("admin.terminal.device.heard", { at: date(heardAt) })}
-              </Text>
-            )}
-            {droppedAt !== undefined && (
-              <Text size="sm">{say(droppedTextKeyOf(droppedAs), { at: date(droppedAt) })}</Text>
-            )}
-            {kind === "reader" && (
-              <ReaderProfile terminal={terminal.name} device={shortDeviceNameOf(name)} profile={profile} />
-            )}
-            <RemoveDeviceButton terminal={terminal.name} device={shortDeviceNameOf(name)} />
-          </Stack>
-        ),
+      {terminal.devices.map((device) => (
+        <DeviceRecord key={`${device.box} ${device.name}`} terminal={terminal} device={device} />
+      ))}
+      <AddPaymentDevice terminal={terminal} />
+      <NetworkReaderForm terminal={terminal} />
+    </Section>
+  );
+}
+
+/** Refresh interval while somebody waits for a device to start, or tries it. */
+const trialPollMs = 1_500;
+
+export function DeviceRecord({ terminal, device }: Props & { readonly device: SiteDevice }) {
+  const words = useWords();
+  const { say, date, language } = words;
+  const { name, kind, state, sentence, detail, changedAt, heardAt, droppedAt, droppedAs, profile, payment } =
+    device;
+  const { tone, label } = describeDevice(words, device);
+  useQuery({ ...placesQuery, refetchInterval: trialPollMs });
+  const [heardBefore] = useState(heardAt);
+  const mayChange = usePermissions()("equipment.change") && !terminal.shared && state !== "unknown";
+  const address = addressDevice(terminal, device);
+  const remove = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", address);
+  return (
+    <Stack gap="xs">
+      <Group gap="xs">
+        <Text fw={550}>{nameDevice(language, device)}</Text>
+        <StatusBadge tone={tone}>{label}</StatusBadge>
+        {changedAt && <Hint>{say("admin.terminal.device.since", { at: date(changedAt) })}</Hint>}
+      </Group>
+      {payment?.simulated && <Hint>{say("payment-device.simulated")}</Hint>}
+      {state !== "ready" && <Text size="sm">{sentence ?? say("devices.box-silent")}</Text>}
+      {state === "ready" && (kind === "reader" || kind === "keypad" || kind === "card-terminal") && (
+        <Alert role="status" color={heardAt === heardBefore ? "gray" : "teal"}>
+          {say(`devices.trial.${heardAt === heardBefore ? kind : "passed"}`)}
+        </Alert>
       )}
-      <AddPaymentDevice key={terminal.name} terminal={terminal} />
-      <NetworkReaderForm terminal={terminal.name} />
+      {heardAt && <Text size="sm">{say("admin.terminal.device.heard", { at: date(heardAt) })}</Text>}
+      {droppedAt && <Text size="sm">{say(droppedTextKeyOf(droppedAs), { at: date(droppedAt) })}</Text>}
+      {mayChange && payment && <PaymentDevice terminal={terminal} device={address} payment={payment} />}
+      {mayChange && kind === "reader" && <ReaderProfile device={address} profile={profile} />}
+      <AdvancedSection>{[name, payment?.address, detail].filter(Boolean).join(" · ")}</AdvancedSection>
+      <ProblemNotice error={remove.error} />
+      {mayChange && (
+        <ActionButton action={remove} variant="subtle" color="red" size="compact-sm" w="fit-content">
+          {say("admin.reader.remove")}
+        </ActionButton>
+      )}
     </Stack>
   );
 }
 
-const droppedTextKeyOf = (reason: TerminalView["devices"][number]["droppedAs"]) =>
+const droppedTextKeyOf = (reason: SiteDevice["droppedAs"]) =>
   reason === "random-number" || reason === "no-number"
     ? (`admin.terminal.device.dropped.${reason}` as const)
     : "admin.terminal.device.dropped";
 
-function RemoveDeviceButton({ terminal, device }: { readonly terminal: string; readonly device: string }) {
-  const { say } = useWords();
-  const params = { terminal, device };
-  const remove = useApiAction("DELETE /api/v1/terminals/{terminal}/devices/{device}", { params });
-  return (
-    <>
-      <ProblemNotice error={remove.error} />
-      <Group>
-        <ActionButton action={remove} variant="subtle" color="red" size="compact-sm">
-          {say("admin.reader.remove")}
-        </ActionButton>
-      </Group>
-    </>
-  );
-}
-
-function NetworkReaderForm({ terminal }: { readonly terminal: string }) {
+function NetworkReaderForm({ terminal }: Props) {
   const { say } = useWords();
   const form = useFields({ address: undefined as string | undefined });
   const { address } = form.values;
   const add = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
-    (readerAddress: string) => ({ params: { terminal }, body: { address: readerAddress.trim() } }),
+    (readerAddress: string) => ({
+      params: { terminal: terminal.name },
+      ...atBoxOf(terminal),
+      body: { address: readerAddress.trim() },
+    }),
     () => form.setValues({ address: undefined }),
   );
   if (address === undefined)

@@ -1,10 +1,8 @@
 // Form for a terminal: its name and the printers that it serves.
-import { Text } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { FormFoot } from "../../shared/form.tsx";
-import type { PluggedInView } from "../../../daemon/features/terminals/routes/readers.ts";
-import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
-import { useAction } from "../../shared/actions.ts";
+import type { SiteTerminal } from "../../../daemon/features/terminals/routes/site-devices.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { maxItemsOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -12,32 +10,24 @@ import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "../printers/printers-select.tsx";
-import { toNewDevice } from "./device-names.ts";
 
 interface Props {
-  readonly terminal?: TerminalView;
-  /** A plugged-in device to assign to the terminal on saving. */
-  readonly device?: PluggedInView;
+  readonly terminal?: SiteTerminal;
   /** The printer that a new terminal begins with. */
   readonly printer?: string;
   readonly done: (name: string) => void;
 }
 
-export function TerminalForm({ terminal, device, printer, done }: Props) {
+export function TerminalForm({ terminal, printer, done }: Props) {
   const { say, printerName } = useWords();
   const form = useFields({
     name: terminal?.name ?? "",
     printers: terminal?.printers ?? (printer ? [printer] : []),
   });
   const { name, printers } = form.values;
-  const save = useAction(
-    async (version: number) => {
-      const params = { terminal: name };
-      await callApi("PUT /api/v1/terminals/{terminal}", { params, body: { printers, version } });
-      if (!device) return;
-      const body = toNewDevice(device);
-      await callApi("POST /api/v1/terminals/{terminal}/devices", { params, body });
-    },
+  const save = useApiAction(
+    "PUT /api/v1/terminals/{terminal}",
+    (version: number) => ({ params: { terminal: name }, body: { printers, version } }),
     () => done(name),
   );
   return (
@@ -53,7 +43,6 @@ export function TerminalForm({ terminal, device, printer, done }: Props) {
         },
       ]}
     >
-      {terminal && device && <Text fw={550}>{name}</Text>}
       {!terminal && <NameInput {...form.bind("name")} hint={say("admin.terminal.name.hint")} />}
       <PrintersSelect
         hint={say("admin.terminal.printers.hint")}
@@ -62,10 +51,10 @@ export function TerminalForm({ terminal, device, printer, done }: Props) {
         change={form.set("printers")}
       />
       <FormFoot
-        label={say(device ? "admin.plugged-in.use" : terminal ? "page.save" : "admin.terminals.add")}
-        variant={terminal && !device ? "default" : "filled"}
+        label={say(terminal ? "page.save" : "admin.terminals.add")}
+        variant={terminal ? "default" : "filled"}
       >
-        {terminal && !device && <RemoveTerminalButton terminal={terminal} done={() => done(name)} />}
+        {terminal && <RemoveTerminalButton terminal={terminal} done={() => done(name)} />}
       </FormFoot>
     </VersionedForm>
   );
@@ -79,7 +68,7 @@ function RemoveTerminalButton({
   terminal: { name, printers, screens },
   done,
 }: {
-  readonly terminal: TerminalView;
+  readonly terminal: SiteTerminal;
   readonly done: () => void;
 }) {
   const { say } = useWords();

@@ -8,10 +8,6 @@ export const discovery = {
   "discovery.repeats": "This list updates automatically.",
   "discovery.none": "No printer found.",
   "discovery.none.hint": "Check that it is on, or type its address.",
-  "discovery.new": {
-    one: "A printer is plugged into this box: {names}.",
-    other: "{n} printers are plugged into this box: {names}.",
-  },
   "discovery.search": "Find printers",
   "discovery.added": "Already added: {name}",
   "discovery.moved": "{name} has a new address",

@@ -10,10 +10,6 @@ export const discovery: Translation<typeof english> = {
   "discovery.repeats": "Cette liste se met à jour automatiquement.",
   "discovery.none": "Aucune imprimante trouvée.",
   "discovery.none.hint": "Vérifiez qu'elle est allumée, ou tapez son adresse.",
-  "discovery.new": {
-    one: "Une imprimante est branchée à ce boîtier : {names}.",
-    other: "{n} imprimantes sont branchées à ce boîtier : {names}.",
-  },
   "discovery.search": "Chercher des imprimantes",
   "discovery.added": "Déjà ajoutée : {name}",
   "discovery.moved": "{name} a une nouvelle adresse",

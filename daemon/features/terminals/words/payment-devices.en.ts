@@ -1,10 +1,6 @@
 // English texts for setting up payment devices.
 export const paymentDevices = {
   "payment-device.kind": "Kind of device",
-  "payment-device.kind.cash": "Coin acceptor",
-  "payment-device.kind.card-terminal": "Bank card terminal",
-  "payment-device.kind.vending": "Vending machine",
-  "payment-device.kind.dispenser": "Card dispenser",
   "payment-device.models.cash": "Money Controls SR5, Azkoyen X6 and similar models",
   "payment-device.models.card-terminal": "Contactless reader on a Qibixx adapter",
   "payment-device.models.vending": "Drinks or snacks paid from credit, on a Qibixx adapter",
@@ -13,6 +9,7 @@ export const paymentDevices = {
   "payment-device.add": "Add a payment device",
   "payment-device.install": "Add the device",
   "payment-device.port": "Plugged into",
+  "payment-device.adapter": "USB adapter",
   "payment-device.port.none": "No free port found. Plug the device's USB adapter into this box.",
   "payment-device.simulated": "Simulated device",
   "payment-device.searching": "Looking for the acceptor and its hoppers…",

@@ -4,10 +4,6 @@ import type { paymentDevices as english } from "./payment-devices.en.ts";
 
 export const paymentDevices: Translation<typeof english> = {
   "payment-device.kind": "Type d'appareil",
-  "payment-device.kind.cash": "Monnayeur",
-  "payment-device.kind.card-terminal": "Terminal bancaire",
-  "payment-device.kind.vending": "Distributeur automatique",
-  "payment-device.kind.dispenser": "Distributeur de cartes",
   "payment-device.models.cash": "Money Controls SR5, Azkoyen X6 et modèles proches",
   "payment-device.models.card-terminal": "Lecteur sans contact sur un adaptateur Qibixx",
   "payment-device.models.vending": "Boissons ou en-cas payés avec le crédit, sur un adaptateur Qibixx",
@@ -16,6 +12,7 @@ export const paymentDevices: Translation<typeof english> = {
   "payment-device.add": "Ajouter un appareil de paiement",
   "payment-device.install": "Ajouter l'appareil",
   "payment-device.port": "Branché sur",
+  "payment-device.adapter": "Adaptateur USB",
   "payment-device.port.none": "Aucun port libre. Branchez l'adaptateur USB de l'appareil sur ce boîtier.",
   "payment-device.simulated": "Appareil simulé",
   "payment-device.searching": "Recherche du monnayeur et de ses rendeurs…",

@@ -24,8 +24,6 @@ export const cardSales = {
   "kiosk.help.card-sale.1": "Put in your coins, then press Buy the card.",
   "kiosk.help.card-sale.2": "Hold your new card to the reader to print.",
   "device.dispenser": "card dispenser",
-  "admin.plugged-in.dispenser": "A card dispenser is plugged in: {name}.",
-  "admin.plugged-in.seems.dispenser": "This seems to be a card dispenser: {name}.",
   "doctor.device-cards-empty": "{name}: no cards are left.",
   "doctor.device-cards-empty.remedy": "Put in new cards.",
   "doctor.device-card-lost": "{name}: the last card was not sold.",

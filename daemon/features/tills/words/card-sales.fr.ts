@@ -28,8 +28,6 @@ export const cardSales: Translation<typeof english> = {
   "kiosk.help.card-sale.1": "Insérez vos pièces, puis appuyez sur Acheter la carte.",
   "kiosk.help.card-sale.2": "Présentez votre nouvelle carte au lecteur pour imprimer.",
   "device.dispenser": "distributeur de cartes",
-  "admin.plugged-in.dispenser": "Un distributeur de cartes est branché : {name}.",
-  "admin.plugged-in.seems.dispenser": "On dirait un distributeur de cartes : {name}.",
   "doctor.device-cards-empty": "{name} : il n'y a plus de cartes.",
   "doctor.device-cards-empty.remedy": "Remettez des cartes.",
   "doctor.device-card-lost": "{name} : la dernière carte n'a pas été vendue.",

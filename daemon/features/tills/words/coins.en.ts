@@ -85,12 +85,6 @@ export const coins = {
   "doctor.device-mdb-machine-disabled.remedy":
     "Check that it is stocked, closed, and set to accept a card reader.",
   "admin.fix.coins": "See the coin acceptors",
-  "admin.plugged-in.cash": "A coin acceptor is plugged in: {name}.",
-  "admin.plugged-in.seems.cash": "This seems to be a coin acceptor: {name}.",
-  "admin.plugged-in.card-terminal": "A card terminal is plugged in: {name}.",
-  "admin.plugged-in.seems.card-terminal": "This seems to be a card terminal: {name}.",
-  "admin.plugged-in.vending": "A vending machine is plugged in: {name}.",
-  "admin.plugged-in.seems.vending": "This seems to be a vending machine: {name}.",
   "device.cash": "coin acceptor",
   "device.card-terminal": "bank card terminal",
   "device.vending": "vending machine",

@@ -97,12 +97,6 @@ export const coins: Translation<typeof english> = {
   "doctor.device-mdb-machine-disabled.remedy":
     "Vérifiez qu'il est rempli, fermé et réglé pour accepter un lecteur de cartes.",
   "admin.fix.coins": "Voir les monnayeurs",
-  "admin.plugged-in.cash": "Un monnayeur est branché : {name}.",
-  "admin.plugged-in.seems.cash": "On dirait un monnayeur : {name}.",
-  "admin.plugged-in.card-terminal": "Un terminal de carte est branché : {name}.",
-  "admin.plugged-in.seems.card-terminal": "On dirait un terminal de carte : {name}.",
-  "admin.plugged-in.vending": "Un distributeur automatique est branché : {name}.",
-  "admin.plugged-in.seems.vending": "On dirait un distributeur automatique : {name}.",
   "device.cash": "monnayeur",
   "device.card-terminal": "terminal bancaire",
   "device.vending": "distributeur automatique",
