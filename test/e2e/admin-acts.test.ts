@@ -123,15 +123,15 @@ test("undoing a top-up made for several users at once in the console restores th
   await save(page).click();
   await page.getByText("Terminale B · karim").waitFor({ state: "detached" });
 
-  await moveTo(page, "/admin/terminals");
-  await page.getByRole("link", { name: "hall" }).click();
-  await page.getByText("Aucune carte ni touche depuis le démarrage").first().waitFor();
+  await moveTo(page, "/admin/devices");
+  await page.getByRole("link", { name: "Terminal", exact: true }).click();
+  await page.getByText("présentez une carte au lecteur").first().waitFor();
   await picture("acts-terminal");
   if (isSweep) await accessible();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer", exact: true }).click();
   await page.getByText("Le terminal hall est retiré").waitFor();
   await page.getByRole("button", { name: "Annuler" }).click();
-  await page.getByRole("link", { name: "hall" }).waitFor();
+  await page.getByRole("link", { name: "Terminal", exact: true }).waitFor();
   await moveTo(page, "/admin/prices");
   await page.getByRole("link", { name: "Tarif général" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "Retirer" }).click();

@@ -76,8 +76,8 @@ test("an administrator who accepts somebody else's concurrent edit sees its valu
   await dialog.getByText("attic").waitFor();
   assert.equal(
     await dialog.getByText("hall", { exact: true }).count(),
-    1,
-    "its title, and no printer of that name",
+    0,
+    "the printer hall is gone from the form",
   );
 
   await goto("/admin/printers/hall?tab=settings&edit=comment");

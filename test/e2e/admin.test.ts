@@ -54,7 +54,7 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   await picture("admin-prices");
   if (isSweep) await accessible();
 
-  await openConsolePage(page, "Imprimantes");
+  await openConsolePage(page, "Appareils", "Imprimantes");
   await page.getByText("Aucune imprimante pour l'instant.").waitFor();
   await picture("admin-printers-empty");
   if (isSweep) await accessible();
@@ -66,7 +66,7 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   await page.getByText("prête").waitFor();
   await picture("admin-printer");
   if (isSweep) await accessible();
-  await openConsolePage(page, "Imprimantes");
+  await openConsolePage(page, "Appareils", "Imprimantes");
   await page.getByRole("cell", { name: /0,05 € \/ 0,20 €/ }).waitFor();
 
   await openConsolePage(page, "Files");
@@ -88,7 +88,7 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   await page.getByRole("button", { name: "Annuler" }).click();
   await page.getByText("/ipp/print/ecole").waitFor();
 
-  await openConsolePage(page, "Imprimantes");
+  await openConsolePage(page, "Appareils", "Imprimantes");
   await page.getByRole("button", { name: "Ajouter une imprimante" }).click();
   await page.getByLabel("Nom", { exact: true }).fill("cdi");
   await page.getByLabel("Adresse", { exact: true }).fill(printer.uri);
@@ -96,10 +96,9 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   await page.getByRole("heading", { level: 1, name: "cdi" }).waitFor();
   const queue = (await box.client.call("GET /api/v1/queues", {})).queues.find((each) => each.default);
   assert.deepEqual(queue?.printers, ["hall", "cdi"], "a second printer is of use at once");
-  await openConsolePage(page, "Imprimantes");
 
-  await openConsolePage(page, "Terminaux");
-  await page.getByRole("link", { name: "hall" }).click();
+  await openConsolePage(page, "Appareils");
+  await page.getByRole("link", { name: "Terminal", exact: true }).click();
   await page.getByRole("button", { name: "Lier un écran" }).click();
   assert.match(await page.getByLabel("Adresse de l'écran").inputValue(), /^http.*\/kiosk#.{20,}/);
   await picture("admin-terminal");

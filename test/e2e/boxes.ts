@@ -96,7 +96,8 @@ async function startHosted(config: string): Promise<BoxProcess> {
 /**
  * Starts boxes that are not yet a cluster. `wanted` says for each box whether it shares a process; if
  * `wanted` is a number, that many boxes start in their own processes. `settings` gives each box's extra
- * settings, and `env` the environment of boxes with their own process.
+ * settings, which replace the hall's if they begin with `version:`, and `env` the environment of boxes with
+ * their own process.
  */
 export async function startBoxes(
   wanted: number | readonly Housing[],
@@ -109,7 +110,7 @@ export async function startBoxes(
     const listen = await freePort();
     const peers = await freePort();
     const client = await freePort();
-    const config = `${hallConfig}box: { name: box${i} }
+    const config = `${settings[i - 1]?.startsWith("version:") ? "" : hallConfig}box: { name: box${i} }
 cluster: { listen: "127.0.0.1:${listen}", address: 127.0.0.1, etcdPeers: "127.0.0.1:${peers}", etcdClient: ${client} }
 ${settings[i - 1] ?? ""}
 `;

@@ -21,12 +21,9 @@ test("a copier set up in the console is unlocked by a user's card, and the copie
   timeout,
 }, async (t) => {
   const { box } = await startHall(t);
-  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/copiers");
-  await page.getByText(words("admin.copiers.none")).waitFor();
-  await page
-    .getByRole("button", { name: words("admin.copiers.add") })
-    .first()
-    .click();
+  const { page, picture, assertAccessible: accessible } = await openConsole(t, box, {}, "/admin/devices");
+  await page.getByRole("button", { name: words("devices.add") }).click();
+  await page.getByRole("menuitem", { name: words("admin.copiers.add") }).click();
   await page.getByLabel(words("admin.name")).fill("cdi");
   await page.getByLabel(words("admin.copier.machine")).selectOption("hall");
   await page.getByLabel(words("admin.copier.address")).fill("simulated:cdi");
@@ -67,7 +64,8 @@ test("a copier set up in the console is unlocked by a user's card, and the copie
   await accessible();
   await page.setViewportSize({ width: 390, height: 844 });
   await picture("copier-phone");
-  await page.goto(new URL("/admin/copiers", box.ready.http).href);
+  await page.goto(new URL("/admin/copiers?open=cdi", box.ready.http).href);
+  await page.waitForURL("**/admin/printers/hall?tab=copier");
   await page.getByText(words("copier.control.locked"), { exact: true }).first().waitFor();
   await picture("copiers-phone");
   await page.setViewportSize({ width: 1280, height: 800 });

@@ -24,10 +24,14 @@ test("an administrator enables sign-in on a copier's panel, gets the settings fo
   t.after(() => copier.close());
   const { box } = await startHall(t, { box: { config: `${panelConfig}snmp:\n  port: ${copier.port}\n` } });
   await addCopier(box, "127.0.0.1");
-  const { page, picture, assertAccessible } = await openConsole(t, box, {}, "/admin/copiers");
+  const { page, picture, assertAccessible } = await openConsole(
+    t,
+    box,
+    {},
+    "/admin/devices?open=copier:library",
+  );
   const press = (key: Key) => page.getByRole("button", { name: words(key), exact: true }).click();
   const see = (key: Key) => page.getByText(words(key)).first().waitFor();
-  await page.getByRole("link", { name: "library" }).click();
   await press("panel.on");
   const { panel } = await connectPanel(box, await page.getByLabel(words("panel.field.secret")).inputValue());
   await page.getByLabel(words("panel.make")).selectOption("ricoh");

@@ -1,12 +1,11 @@
 // Tests setting up payment devices in the console and on the command line, from the ports that the box finds.
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { readEnvironment } from "../../config/index.ts";
 import { startDispenser } from "../fakes/card-dispenser.ts";
 import { newMachine, plugInMachine } from "../fakes/cash-machine.ts";
 import { VendingMachine } from "../fakes/mdb-adapter.ts";
+import { listUsbAdapters } from "../fakes/usb-adapters.ts";
 import { needs } from "../setup/tools.ts";
 import { newDirectory, removeDirectory, until } from "./box-process.ts";
 import { sizes, browserTestMs as timeout } from "./browser.ts";
@@ -23,17 +22,7 @@ async function startWithAdapters(t: TestContext) {
     await plugInMachine(join(usb, "A1"), machine),
     await new VendingMachine().plugIn(join(usb, "B2")),
   ];
-  const listing = ["A1", "B2"].flatMap((serial, n) => [
-    `P: /devices/${n}`,
-    `N: ttyUSB${n}`,
-    `E: DEVNAME=${join(usb, serial)}`,
-    "E: ID_VENDOR_ID=0403",
-    "E: ID_MODEL_ID=6001",
-    `E: ID_SERIAL_SHORT=${serial}`,
-    `E: DEVLINKS=/dev/serial/by-id/usb-FTDI_FT232R_${serial}-if00-port0`,
-  ]);
-  await writeFile(join(usb, "udevadm"), `#!/bin/sh\necho '${listing.join("\n")}'\n`, { mode: 0o755 });
-  const env = { PATH: `${usb}:${readEnvironment().path}`, PCSCLITE_CSOCK_NAME: join(usb, "no-pcscd") };
+  const env = await listUsbAdapters(usb, { A1: "FTDI_FT232R", B2: "FTDI_FT232R" });
   const { box } = await startHallInOwnProcess(t, {
     box: { config: "version: 1\ndevices: { simulated: true }\n", env },
   });
@@ -58,12 +47,12 @@ test("a coin acceptor is added, tried, changed and removed in the console", {
 }, async (t) => {
   const { box, machine, till } = await startWithAdapters(t);
   const { page, picture, assertAccessible } = await openConsole(t, box);
-  await openConsolePage(page, "Imprimantes", "Terminaux");
+  await openConsolePage(page, "Appareils");
   await page
     .getByText(/FTDI FT232R/)
     .first()
     .waitFor();
-  await page.getByRole("link", { name: "hall" }).click();
+  await page.getByRole("link", { name: "Terminal", exact: true }).click();
   const panel = page.getByRole("dialog");
   const press = (name: string) => panel.getByRole("button", { name }).click();
   await press("Ajouter un monnayeur");

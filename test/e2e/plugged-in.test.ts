@@ -32,7 +32,7 @@ test("one click in the console adds a newly plugged-in card reader to a terminal
   skip,
   timeout,
 }, async (t) => {
-  const { box } = await startHall(t, { box: { config: "version: 1\n" } });
+  const { box } = await startHall(t, { box: { config: "version: 1\ndevices: { simulated: true }\n" } });
   const { devices } = await box.client.call("GET /api/v1/discovery/devices", {});
   // Ignore the virtual reader that other tests need installed, which the machine's own pcscd may offer.
   assert.deepEqual(
@@ -46,19 +46,20 @@ test("one click in the console adds a newly plugged-in card reader to a terminal
     body: { printers },
   });
   const { page, picture, assertAccessible: accessible } = await openConsole(t, box);
-  await page.route("**/api/v1/discovery/devices", (route) =>
-    route.fulfill({ json: { devices: [known, { ...keyboard, could: candidates }] } }),
+  const { box: id } = await box.client.call("GET /api/v1/status", {});
+  const offered = [known, { ...keyboard, could: candidates }].map((device) => ({ ...device, box: id }));
+  await page.route("**/api/v1/discovery/devices?*", (route) => route.fulfill({ json: { devices: offered } }));
+  const usbPrinter = { name: "Laser", uri: "simulated:laser", suggested: "laser" };
+  await page.route("**/api/v1/discovery/printers?*", (route) =>
+    route.fulfill({ json: { printers: [usbPrinter] } }),
   );
-  await openConsolePage(page, "Imprimantes", "Terminaux");
-  await page.getByText("Un lecteur de cartes est branché : ELATEC TWN4 (09d8:0410).").waitFor();
-  await page.getByText("On dirait un lecteur de cartes : Logitech USB Keyboard (046d:c31c).").waitFor();
+  await openConsolePage(page, "Appareils");
+  for (const text of ["Nouveau lecteur", "ELATEC TWN4", "Appareil branché", "Logitech USB Keyboard"])
+    await page.getByText(text, { exact: true }).waitFor();
   await picture("plugged-in", true);
   await accessible();
-  await page.getByRole("button", { name: "L'utiliser à hall" }).first().click();
-  await page.unroute("**/api/v1/discovery/devices");
-  await page.getByRole("link", { name: "hall" }).click();
+  await page.getByRole("button", { name: "Installer ici" }).first().click();
   const beside = page.getByRole("dialog");
-  await beside.getByText(/^hall\/keyboard-wedge/).waitFor();
   await beside.getByRole("button", { name: "Apprendre d'une carte" }).click();
   await beside.getByRole("button", { name: "Lire la carte" }).waitFor();
   await picture("reader-learning", true);
@@ -78,6 +79,15 @@ test("one click in the console adds a newly plugged-in card reader to a terminal
       "      serialNumber: 08FF",
     ].join("\n"),
   );
+  const { findings } = await box.client.call("GET /api/v1/findings", {});
+  const finding = findings.find(({ subject }) => subject === "hall/keyboard-wedge");
+  assert.match(finding?.sentence ?? "", /^Card reader \(hall\): /);
+
+  await beside.getByRole("button", { name: "Fermer" }).click();
+  await page.getByRole("button", { name: "Installer", exact: true }).first().click();
+  await page.getByRole("heading", { level: 1, name: "laser" }).waitFor();
+  const { queues } = await box.client.call("GET /api/v1/queues", {});
+  assert.deepEqual(queues.find((queue) => queue.default)?.printers, ["hall", "laser"]);
 });
 
 test("the console says so when terminals are fixed by the operator's settings file", { skip }, async (t) => {

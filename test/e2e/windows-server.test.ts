@@ -67,6 +67,7 @@ test("a Windows print server's queues are set up in the console and charged, and
       (await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]))[0],
     );
 
+  await page.getByRole("button", { name: "Serveur Windows" }).click();
   const list = buildExport(await page.getByLabel("Commande PowerShell").inputValue(), {
     "Get-Printer": [
       { Name: "Salle des profs", DriverName: "Generic", PortName: "profs" },
@@ -118,6 +119,11 @@ test("a Windows print server's queues are set up in the console and charged, and
   assert.deepEqual([row?.login, row?.strength, row?.impressions, row?.charged], ["amelie", "bound", 3, 3000]);
   assert.match(Buffer.concat(paper).toString("latin1"), /%PDF/);
 
+  await accessible();
+  await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  await picture("print-servers");
+  await page.getByRole("button", { name: "Imprimantes laissées comme elles sont" }).click();
   await bring(
     "prints.xml",
     `${event307(Date.now() - 60_000)}<Event><EventID>307</EventID></Event><Event><EventID>805</EventID></Event>`,

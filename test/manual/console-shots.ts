@@ -103,7 +103,7 @@ export const consoleShots: readonly Shot[] = [
   listShot("console-jobs", "/admin/jobs", "admin.page.jobs", /TP chimie/),
   listShot("console-unclaimed", "/admin/jobs/review", "admin.page.review", /poste-12/),
   listShot("console-ended", "/admin/jobs/ended", "admin.page.ended", /pdf/),
-  listShot("console-terminals", "/admin/terminals", "admin.page.terminals", "hall"),
+  listShot("console-terminals", "/admin/devices", "admin.page.devices", /hall/i),
   {
     name: "console-report",
     as: "administrator",

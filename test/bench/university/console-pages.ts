@@ -54,7 +54,7 @@ const forms = [
     (list) => `/admin/${list}?add=1`,
   ),
   `/admin/queues?open=${queue}`,
-  `/admin/terminals?open=${terminalOf(0)}`,
+  `/admin/devices?open=${terminalOf(0)}`,
   "/admin/rules?open=rule-0",
 ];
 

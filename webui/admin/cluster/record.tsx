@@ -199,7 +199,9 @@ function BoxDetails({ box, status }: Known) {
             <Facts
               facts={status.devices.map((device) => [
                 nameDeviceInFull(words.language, device),
-                say(`device.${device.state}`),
+                say(
+                  `device.${device.state === "ready" || device.state === "absent" ? device.state : "failed"}`,
+                ),
               ])}
             />
           </Section>

@@ -19,7 +19,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
-import { queueModes } from "../printers/queue-form.tsx";
+import { queueModes } from "../parts/queue-modes.ts";
 import { settingUrl } from "../parts/urls.ts";
 import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 

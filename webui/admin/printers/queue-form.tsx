@@ -16,14 +16,13 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { type ConflictField, VersionedForm } from "../parts/conflict.tsx";
 import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
+import { queueModes } from "../parts/queue-modes.ts";
 import { RemoveButton } from "../parts/remove.tsx";
 import { PrintersSelect } from "./printers-select.tsx";
 import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
 import { DriverFields, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
 import { SenderFields } from "./queue-senders.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-
-export const queueModes = ["pull", "direct", "tracked"] as const;
 
 interface Props {
   readonly queue?: QueueView;

@@ -5,7 +5,8 @@ import type { QueueView } from "../../../daemon/features/printers/routes/queues.
 import { useAction } from "../../shared/actions.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { putQueue, queueModes } from "./queue-form.tsx";
+import { queueModes } from "../parts/queue-modes.ts";
+import { putQueue } from "./queue-form.tsx";
 
 export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
   const { say } = useWords();

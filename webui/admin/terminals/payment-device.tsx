@@ -61,10 +61,11 @@ export function PaymentDevice(props: Props) {
   );
 }
 
-function SimulatedCoins({ device, payment }: Props) {
+function SimulatedCoins({ terminal, device, payment }: Props) {
   const { money } = useWords();
   const insert = useApiAction("POST /api/v1/terminals/{terminal}/coins", (amount: number) => ({
-    ...device,
+    params: { terminal: terminal.name },
+    query: device.query,
     body: { amount },
   }));
   return (

@@ -1,0 +1,36 @@
+// Tests how devices are sorted into places.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sortIntoPlaces } from "../../../../daemon/features/terminals/site/places.ts";
+
+test("each printer and copier stands in one place, and a box in each place that it serves", () => {
+  const terminal = { version: 1, screens: 0, devices: [], box: "one" };
+  const box = (id: string) => ({ id, name: id, here: false, state: "reached" as const });
+  const places = sortIntoPlaces({
+    printers: ["a", "b", "attic"].map((name) => ({ name, title: name })),
+    terminals: [
+      { ...terminal, name: "hall", printers: ["a", "b"] },
+      { ...terminal, name: "reading-room", printers: ["b", "a"] },
+    ],
+    copiers: [
+      { name: "same", title: "Same", state: "locked", printer: "b", terminal: "hall" },
+      { name: "beside", title: "Beside", state: "locked", terminal: "hall" },
+      { name: "lone", title: "Lone", state: "none" },
+    ],
+    boxes: [box("one"), box("spare"), { ...box("two"), place: "Attic" }],
+  });
+  assert.deepEqual(
+    places.map(({ title, printers, copiers, boxes }) => [
+      title,
+      ...printers,
+      ...[...copiers, ...boxes].map(({ name }) => name),
+    ]),
+    [
+      ["attic", "attic", "two"],
+      ["Hall", "a", "beside", "one"],
+      ["Lone", "lone"],
+      ["Reading room", "b", "same", "one"],
+      ["", "spare"],
+    ],
+  );
+});

@@ -1,0 +1,2 @@
+// When a queue prints its jobs.
+export const queueModes = ["pull", "direct", "tracked"] as const;
