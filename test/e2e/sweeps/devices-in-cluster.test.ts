@@ -25,7 +25,7 @@ async function furnish(boxes: Boxes): Promise<string[]> {
     await client.call("PUT /api/v1/sites/{name}", { params: { name: site }, body: { boxes: [box] } });
     await client.call("PUT /api/v1/printers/{printer}", {
       params: { printer: name },
-      body: { uri: `simulated:${name}`, site },
+      body: { uri: `folder:${join(boxes.at(0).data, "paper", name)}`, site },
     });
     const params = { terminal: name };
     await client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: [name] } });
@@ -110,7 +110,7 @@ test("a voter's console installs and tries the devices of another box, and still
   const [, second] = boxes.all;
   assert.ok(second);
   const atObserver = await signInAtBox(second);
-  const refused = await atObserver("POST", `/terminals/hall/devices?box=${voter}`, {
+  const refused = await atObserver("POST", `/api/v1/terminals/hall/devices?box=${voter}`, {
     driver: "simulated-keypad",
   });
   assert.match(JSON.stringify(refused.json), /box-observes/);
