@@ -49,7 +49,7 @@ test("one click in the console adds a newly plugged-in card reader to a terminal
   const { box: id } = await box.client.call("GET /api/v1/status", {});
   const offered = [known, { ...keyboard, could: candidates }].map((device) => ({ ...device, box: id }));
   await page.route("**/api/v1/discovery/devices?*", (route) => route.fulfill({ json: { devices: offered } }));
-  const usbPrinter = { name: "Laser", uri: "simulated:laser", suggested: "laser" };
+  const usbPrinter = { name: "Laser", uri: `simulated:${box.data}/laser`, suggested: "laser" };
   await page.route("**/api/v1/discovery/printers?*", (route) =>
     route.fulfill({ json: { printers: [usbPrinter] } }),
   );

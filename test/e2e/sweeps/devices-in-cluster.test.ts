@@ -25,7 +25,7 @@ async function furnish(boxes: Boxes): Promise<string[]> {
     await client.call("PUT /api/v1/sites/{name}", { params: { name: site }, body: { boxes: [box] } });
     await client.call("PUT /api/v1/printers/{printer}", {
       params: { printer: name },
-      body: { uri: `folder:${join(boxes.at(0).data, "paper", name)}`, site },
+      body: { uri: `simulated:${join(boxes.at(0).data, name)}`, site },
     });
     const params = { terminal: name };
     await client.call("PUT /api/v1/terminals/{terminal}", { params, body: { printers: [name] } });
@@ -71,7 +71,7 @@ test("a voter's console installs and tries the devices of another box, and still
   const config = "version: 1\ndevices: { simulated: true }";
   await using boxes = await startBoxes(["hosted", "own"], [config, config], env);
   await formCluster(boxes, 1);
-  const [voter, observer] = await furnish(boxes);
+  const [voter] = await furnish(boxes);
   const { page, picture, assertAccessible } = await openConsole(t, boxes.at(0), { size }, "/admin/devices");
   const annex = page.getByRole("row", { name: /Annexe/ });
   const drawer = page.getByRole("dialog");
@@ -98,7 +98,7 @@ test("a voter's console installs and tries the devices of another box, and still
   const { tills } = await boxes.at(0).client.call("GET /api/v1/tills", {});
   assert.deepEqual(
     tills.map(({ name, box }) => [name, box]),
-    [["coins-annexe", observer]],
+    [["coins-annexe", "box2"]],
   );
 
   await page.goto(`${boxes.at(0).ready.http}/admin/terminals?open=hall/simulated-reader`);

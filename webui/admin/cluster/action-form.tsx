@@ -8,18 +8,21 @@ import type { Action } from "../../shared/actions.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-interface Props {
+export interface Explanation {
   readonly what: readonly string[];
   readonly needs: readonly string[];
   readonly takes: string;
   /** Label of the button. */
   readonly act: string;
+  /** The action cannot be undone, so the administrator confirms it by typing this box's name. */
+  readonly confirmedBy?: ClusterBoxView;
+}
+
+interface Props extends Explanation {
   readonly back: () => void;
   readonly doing: Action;
   /** False while a required field is still to be filled in, which disables the button. */
   readonly ready?: boolean;
-  /** The action cannot be undone, so the administrator confirms it by typing this box's name. */
-  readonly confirmedBy?: ClusterBoxView;
   readonly children?: ReactNode;
 }
 

@@ -4,14 +4,10 @@ import type { ClusterBoxView, ClusterView } from "../../../daemon/features/clust
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import type { BoxActionProps, PendingRestart } from "./action-props.ts";
-import { FoundClusterForm, LeaveClusterForm } from "./found-and-leave.tsx";
-import { FreeCreditForm } from "./free-credit.tsx";
+import { ConfirmedActionForm } from "./confirmed-actions.tsx";
 import { InvitationsPanel } from "./invite.tsx";
 import { JoinClusterForm } from "./join.tsx";
-import { PassOverForm } from "./pass-over.tsx";
-import { ForgetClusterForm, isRemedy, listRemedies, ResumeForm, TakeoverForm } from "./recovery.tsx";
-import { RemoveBoxForm } from "./remove.tsx";
-import { RoleChangeForm } from "./role.tsx";
+import { isRemedy, listRemedies } from "./recovery.tsx";
 import type { BoxAction, BoxSelection } from "./selection.ts";
 import { JoinTokenForm } from "./token.tsx";
 import { useLocation } from "wouter";
@@ -26,7 +22,7 @@ interface Props {
 
 export function BoxPanel({ cluster, box: shown, chosen, restarts }: Props) {
   const words = useWords();
-  const box = isRemedy(chosen.act) ? cluster.boxes.find(({ here }) => here) : shown;
+  const box = isRemedy(chosen.act) || chosen.act === "begin" ? cluster.boxes.find(({ here }) => here) : shown;
   const action = chosen.act === undefined ? undefined : validateAction(chosen.act, box, cluster);
   return (
     <Aside title={action ? formatActionTitle(words, action, box) : ""} close={chosen.close}>
@@ -80,33 +76,11 @@ function SelectedAction({
 }): ReactNode {
   const [, navigate] = useLocation();
   const show = (id: string): void => navigate(`/admin/boxes?open=${id}`);
-  if (act === "begin") return <FoundClusterForm {...props} />;
   if (act === "join") return <JoinClusterForm {...props} />;
   if (act === "return") return <JoinClusterForm {...props} returns />;
   if (act === "token") return <JoinTokenForm {...props} show={show} />;
   if (act === "invite") return <InvitationsPanel />;
   if (!box) return null;
-  switch (act) {
-    case "promote":
-    case "demote":
-      return <RoleChangeForm {...props} box={box} promotes={act === "promote"} />;
-    case "leave":
-      return <LeaveClusterForm {...props} box={box} />;
-    case "forget":
-      return <ForgetClusterForm {...props} box={box} />;
-    case "recover":
-      return <TakeoverForm {...props} box={box} />;
-    case "resume":
-      return <ResumeForm {...props} box={box} />;
-    case "remove":
-      return <RemoveBoxForm {...props} box={box} done={() => navigate("/admin/boxes")} />;
-    case "free":
-      return <FreeCreditForm {...props} box={box} />;
-    case "replace":
-      return <JoinTokenForm {...props} replaces={box} show={show} />;
-    case "pass-over":
-      return <PassOverForm {...props} box={box} />;
-    default:
-      return act satisfies never;
-  }
+  if (act === "replace") return <JoinTokenForm {...props} replaces={box} show={show} />;
+  return <ConfirmedActionForm {...props} act={act} box={box} />;
 }

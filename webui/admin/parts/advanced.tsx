@@ -3,12 +3,18 @@ import { Accordion, Stack } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useWords } from "../../shared/words.tsx";
 
-export function AdvancedSection({ children }: { readonly children: ReactNode }) {
+export function AdvancedSection({
+  title,
+  children,
+}: {
+  readonly title?: string;
+  readonly children: ReactNode;
+}) {
   const { say } = useWords();
   return (
     <Accordion variant="separated" chevronPosition="left">
       <Accordion.Item value="advanced">
-        <Accordion.Control>{say("settings.advanced")}</Accordion.Control>
+        <Accordion.Control>{title ?? say("settings.advanced")}</Accordion.Control>
         <Accordion.Panel>
           <Stack>{children}</Stack>
         </Accordion.Panel>

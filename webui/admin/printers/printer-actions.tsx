@@ -39,44 +39,28 @@ export function usePrinterActions(printer: PrinterView) {
     for (const other of [refresh, calibrate, testPage, remove]) if (!other.isPending) other.reset();
     act.mutate();
   };
-  const mayCalibrate = !printer.passesOn;
+  const acts = [
+    ...(printer.passesOn ? [] : [{ act: calibrate, label: say("admin.printer.calibrate") }]),
+    { act: refresh, label: say(isOtherDevice ? "discovery.accept" : "admin.printer.again") },
+    { act: testPage, label: say("test-page") },
+  ];
   // At a jam the head needs its room for the repair and the waiting documents.
-  const isStopped = printer.state === "stopped";
-  const showsCalibration = mayCalibrate && needsCalibration(printer) && !isStopped;
-  const refreshLabel = say(isOtherDevice ? "discovery.accept" : "admin.printer.again");
+  const { head = [], menu = [] } = Object.groupBy(acts, ({ act }) =>
+    printer.state === "stopped" || (act === calibrate && !needsCalibration(printer)) ? "menu" : "head",
+  );
   const buttons = (
     <>
-      {showsCalibration && (
-        <Button variant="default" loading={calibrate.isPending} onClick={() => press(calibrate)}>
-          {say("admin.printer.calibrate")}
+      {head.map(({ act, label }) => (
+        <Button key={label} variant="default" loading={act.isPending} onClick={() => press(act)}>
+          {label}
         </Button>
-      )}
-      {!isStopped && (
-        <Button variant="default" loading={refresh.isPending} onClick={() => press(refresh)}>
-          {refreshLabel}
-        </Button>
-      )}
-      {!isStopped && (
-        <Button variant="default" loading={testPage.isPending} onClick={() => press(testPage)}>
-          {say("test-page")}
-        </Button>
-      )}
+      ))}
       <MoreMenu>
-        {isStopped && (
-          <Menu.Item disabled={refresh.isPending} onClick={() => press(refresh)}>
-            {refreshLabel}
+        {menu.map(({ act, label }) => (
+          <Menu.Item key={label} disabled={act.isPending} onClick={() => press(act)}>
+            {label}
           </Menu.Item>
-        )}
-        {isStopped && (
-          <Menu.Item disabled={testPage.isPending} onClick={() => press(testPage)}>
-            {say("test-page")}
-          </Menu.Item>
-        )}
-        {mayCalibrate && !showsCalibration && (
-          <Menu.Item disabled={calibrate.isPending} onClick={() => press(calibrate)}>
-            {say("admin.printer.calibrate")}
-          </Menu.Item>
-        )}
+        ))}
         <Menu.Item c="var(--quoin-danger)" onClick={() => press(remove)}>
           {say("admin.remove")}
         </Menu.Item>

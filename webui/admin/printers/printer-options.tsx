@@ -1,8 +1,8 @@
 // The trays, paper types, bins and finishes that a printer has, and the paper in its trays.
-import { Accordion } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { useWords } from "../../shared/words.tsx";
+import { AdvancedSection } from "../parts/advanced.tsx";
 import { Facts } from "../parts/facts.tsx";
 
 /** Formats a media name such as `iso_a4_210x297mm` as "A4". */
@@ -28,18 +28,14 @@ export function PrinterOptions({ printer: { options, loaded = [] } }: { readonly
       ] as const,
   );
   return (
-    <Accordion variant="separated" chevronPosition="left">
-      <Accordion.Item value="options">
-        <Accordion.Control>{say("admin.printer.options")}</Accordion.Control>
-        <Accordion.Panel>
-          <Facts
-            facts={[
-              ...(trays.length === 0 ? [] : [[say("admin.printer.loaded"), trays.join(", ")] as const]),
-              ...facts,
-            ]}
-          />
-        </Accordion.Panel>
-      </Accordion.Item>
-    </Accordion>
+    <AdvancedSection title={say("admin.printer.options")}>
+      {" "}
+      <Facts
+        facts={[
+          ...(trays.length === 0 ? [] : [[say("admin.printer.loaded"), trays.join(", ")] as const]),
+          ...facts,
+        ]}
+      />
+    </AdvancedSection>
   );
 }

@@ -1,8 +1,8 @@
 // Printers page: lists each printer with its model, location, price and queues.
-import { Anchor, Group, Text } from "@mantine/core";
+import { Group, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo } from "react";
-import { Link, Redirect, useLocation, useSearchParams } from "wouter";
+import { Redirect, useLocation, useSearchParams } from "wouter";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
@@ -104,11 +104,7 @@ function buildColumns({
       key: "name",
       head: say("admin.printer.name"),
       text: ({ name, title = name }) => title,
-      show: ({ name, title = name }) => (
-        <Anchor component={Link} href={printerUrl(name)} fw={550} style={{ whiteSpace: "nowrap" }}>
-          {title}
-        </Anchor>
-      ),
+      link: ({ name }) => printerUrl(name),
     },
     {
       key: "state",
