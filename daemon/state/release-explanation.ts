@@ -4,6 +4,9 @@ import { type Account, fundsOf, openAccount } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
 import { rangesOf, type Ticket } from "../domain/jobs/document.ts";
 import { type PrinterName, userAccount } from "../domain/ids.ts";
+import { computeSettlement } from "../domain/jobs/final-charge.ts";
+import { restIdOf } from "../domain/jobs/job-parts.ts";
+import { countingOf } from "../domain/printers/printing.ts";
 import type { Job } from "../domain/jobs/job.ts";
 import { type Money, money } from "../domain/money/money.ts";
 import { withMonochrome } from "../domain/limits/print-rule.ts";
@@ -20,6 +23,7 @@ import { listAccountsLabeled } from "./account-labels.ts";
 import { findStandIns, renameRefusal } from "./alike-printers.ts";
 import { titleOfBudget } from "./budgets.ts";
 import { decideRelease, findOpenQuestion, type ReleaseRequest } from "./decide/jobs/release-decision.ts";
+import { bookSettlement } from "./decide/jobs/settle.ts";
 import { openPurse } from "./decide/money/holds.ts";
 import { type Key, keys } from "./keys.ts";
 import { listOwnPurses } from "./purse-choice.ts";
@@ -95,6 +99,26 @@ export class Rehearsal {
     });
     for (const [key, value] of allowed?.writes ?? []) this.#held.set(key, value);
     return explanations;
+  }
+
+  /** Settles a jammed print after these sides, and returns the job that would then wait. */
+  stopAfter(job: Job, impressions: number): Job | undefined {
+    const view = this.#openView();
+    const reservation = job.reservation && view.get(keys.reservation(job.reservation));
+    // What an allowance pays is settled only through its box's journal.
+    if (
+      !reservation ||
+      [...reservation.holds, ...(reservation.quotas ?? [])].some(({ allowance }) => allowance)
+    )
+      return undefined;
+    const settlement = computeSettlement(
+      reservation,
+      { source: "ipp", final: "canceled", sent: true, interrupted: true, impressions },
+      countingOf(view.get(keys.printer(reservation.printer))),
+    );
+    const { heldAgain } = bookSettlement(view, { reservation, settlement });
+    for (const [key, value] of view.writes) this.#held.set(key, value);
+    return view.get(keys.job(heldAgain ? job.id : restIdOf(job.id)));
   }
 
   /** Adds a made-up user without credit to the scratch state. */

@@ -109,6 +109,7 @@ export function listView(visit: UserSession, header: Header): ScreenOf<"list"> {
     total: totalPriceOf(chosen),
     page: Math.floor(visit.from / length) + 1,
     pages,
+    ...(visit.userCredit?.limited && !visit.person.guest ? { prepays: true } : {}),
     ...payerOfCopies(visit),
     ...header,
   };

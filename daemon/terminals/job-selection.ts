@@ -40,6 +40,8 @@ export interface PriceQuery {
   readonly job: JobId;
   readonly printer: PrinterName;
   readonly ticket: Ticket;
+  /** Asks for the price of what is left of a print that has jammed after these sides. */
+  readonly stoppedAfter?: number;
   /** Set for jobs that print together: this job's place in their order, and the printer chosen for it. */
   readonly together?: { readonly place: number; readonly at?: PrinterName };
 }

@@ -3,6 +3,7 @@ import { defined } from "../domain/defined.ts";
 import type { PrinterName } from "../domain/ids.ts";
 import { isSentTwice } from "../domain/jobs/duplicate-job.ts";
 import { restIdOf } from "../domain/jobs/job-parts.ts";
+import { money } from "../domain/money/money.ts";
 import { isRefusal } from "../domain/refusal.ts";
 import {
   findAlternativePrinter,
@@ -17,7 +18,8 @@ import {
   type UserSession,
 } from "./job-selection.ts";
 import type { PrinterChoice } from "./screen.ts";
-import type { PrintRun, SignedInState, StateNamed } from "./states-and-timeouts.ts";
+import type { InputNamed, PrintRun, SignedInState, StateNamed } from "./states-and-timeouts.ts";
+import type { Transition } from "./transition.ts";
 
 type OrderingState = StateNamed<"list" | "basket" | "job" | "choices">;
 
@@ -56,14 +58,43 @@ export function priceAtPrinter(rows: readonly Row[], printer: PrinterName): Prin
 }
 
 /** Lists the terminal's other printers on which a stopped print could be finished. */
-export function listPrintersForRest({
-  visit,
-  run: { current },
-}: StateNamed<"stopped">): readonly PrinterName[] {
+export function listPrintersForRest({ visit, run: { current } }: StoppedState): readonly PrinterName[] {
   if (!current?.progress?.resumable) return [];
   return (rowOf(visit, current.order.job)?.offers ?? [])
     .filter(({ printer, answer }) => printer !== current.order.printer && !isRefusal(answer))
     .map(({ printer }) => printer);
+}
+
+type StoppedState = StateNamed<"stopped">;
+
+/** Has the rest of a jammed print priced at the other printers, if its printer says how far it came. */
+export function requestRestPrices(turn: Transition, state: StoppedState): StoppedState {
+  const { current } = state.run;
+  const stoppedAfter = current?.progress?.impressions;
+  if (!current || stoppedAfter === undefined) return state;
+  const { job, ticket } = current.order;
+  const asks = listPrintersForRest(state).map((printer) => ({ job, printer, ticket, stoppedAfter }));
+  if (asks.length === 0) return state;
+  const rest = { id: turn.request({ name: "price", asks }), offers: [] };
+  return { ...state, run: { ...state.run, current: { ...current, rest } } };
+}
+
+export function withRestPrices(state: StoppedState, { id, prices }: InputNamed<"priced">): StoppedState {
+  const { current } = state.run;
+  return current?.rest?.id === id
+    ? { ...state, run: { ...state.run, current: { ...current, rest: { id, offers: prices } } } }
+    : state;
+}
+
+/** Lists the prices that are known for finishing elsewhere. They include the jobs that were still to follow. */
+export function listRestPrices({ visit, run: { current, left } }: StoppedState): readonly PrinterChoice[] {
+  const following = left.flatMap(({ job }) => rowOf(visit, job) ?? []);
+  return (current?.rest?.offers ?? []).flatMap(({ printer, answer }) => {
+    const further = following.length > 0 ? priceAtPrinter(following, printer).price : 0;
+    return isRefusal(answer) || further === undefined
+      ? []
+      : { printer, price: money(answer.total + further) };
+  });
 }
 
 /** Selects what a stopped run has left, at the printer chosen for it. Undefined until its rest is listed. */

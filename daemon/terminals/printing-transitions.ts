@@ -28,7 +28,7 @@ import {
 import { restartSelection } from "./list-keys.ts";
 import { toWelcomeState } from "./message-transitions.ts";
 import type { ActivitySearch } from "./activity-search.ts";
-import { offerRest } from "./print-order.ts";
+import { offerRest, requestRestPrices, withRestPrices } from "./print-order.ts";
 import {
   choicesOnPage,
   countdownMsFor,
@@ -277,7 +277,8 @@ function handleReleaseInput(
   if (hasLeftRest && !isAway) return advanceRun(turn, sealSession(turn, visit), run);
   if (!run.current) return isAway ? continueInBackground(turn, state, run) : advanceRun(turn, visit, run);
   if (run.current.progress?.state === "stopped" && !run.current.stopping) {
-    return state.name === "stopped" ? { ...state, run } : { name: "stopped", visit, run, since: turn.now };
+    const since = state.name === "stopped" ? state.since : turn.now;
+    return requestRestPrices(turn, { name: "stopped", visit, run, since });
   }
   return isAway ? continueInBackground(turn, state, run) : { name: "releasing", visit, run };
 }
@@ -355,6 +356,7 @@ export const releasingMoves: TransitionTable<
     key: (turn, state, { key }) => (key === "back" ? turn.leave(state) : state),
   },
   stopped: {
+    priced: (_turn, state, input) => withRestPrices(state, input),
     progress: handleReleaseInput,
     ended: handleReleaseInput,
     failed: handleReleaseInput,

@@ -209,6 +209,8 @@ export type Screen =
       readonly total: Money;
       readonly page: number;
       readonly pages: number;
+      /** Set for a user who has an account and pays in advance. */
+      readonly prepays?: true;
       /** Print was pressed with nothing selected. */
       readonly unchosen?: true;
       /** Who pays for copies at the copier. */
@@ -327,6 +329,7 @@ export type Screen =
       readonly mayStop: boolean;
       /** The printers at which a touch can finish the print. */
       readonly others?: readonly PrinterName[];
+      readonly restPrices?: readonly PrinterChoice[];
     } & ProgressView &
       Header)
   | ({

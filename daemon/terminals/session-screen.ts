@@ -1,7 +1,13 @@
 // Turns the state of a session into a screen. PURE.
 
 import { sumBy } from "../domain/sum.ts";
-import { isOrdering, listDestinations, listPrintersForRest, rowsToPrint } from "./print-order.ts";
+import {
+  isOrdering,
+  listDestinations,
+  listPrintersForRest,
+  listRestPrices,
+  rowsToPrint,
+} from "./print-order.ts";
 import { resumeQuestionOf } from "./rest-transitions.ts";
 import { withHiddenTitles } from "./untitled-screen.ts";
 import { defined } from "../domain/defined.ts";
@@ -167,6 +173,7 @@ function buildSignedInScreen(session: TerminalSession, state: SignedInState, now
         state: "stopped",
         mayStop: mayStop(state.run),
         others: listPrintersForRest(state),
+        restPrices: listRestPrices(state),
         ...progressView(state.run),
         person: header.person,
       };

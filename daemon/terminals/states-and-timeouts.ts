@@ -61,6 +61,8 @@ export interface CurrentRelease {
   readonly progress?: Progress;
   /** Set once the printer has been asked to stop. */
   readonly stopping?: true;
+  /** During a jam: the request for the prices of the rest at other printers, and its answer. */
+  readonly rest?: { readonly id: number; readonly offers: readonly PricedOffer[] };
 }
 
 export type State =

@@ -1,13 +1,14 @@
 // Header of the kiosk. It shows the user's name and credit, or else the printer's name. It also has a
 // language switch, which applies only to the current session.
 import { IconArrowBackUp, IconCoins, IconFlask } from "@tabler/icons-react";
+import { payerLabel } from "../../daemon/words/purses.ts";
 import { callApi } from "../shared/api.ts";
 import { TouchButton } from "./controls.tsx";
 import { EstablishmentLogo } from "./establishment.tsx";
 import head from "./head.module.css";
 import { type HelpState, HelpToggle } from "./help.tsx";
 import { PrinterStates } from "./printers.tsx";
-import type { KioskScreen, KioskView } from "./screens.ts";
+import type { KioskScreen, KioskView, ListRow, Order } from "./screens.ts";
 import type { SimulationState } from "./simulation.tsx";
 import { sanitizeText, useWording } from "./wording.ts";
 import { LanguageButtons } from "./language-buttons.tsx";
@@ -62,19 +63,21 @@ const isCopierShown = (screen: SignedInScreen): boolean => screen.state === "lis
 type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;
 
 function UserSummary({
-  screen: { person, credit, debt, coins, copied },
+  screen: { person, credit, debt, coins, copied, order },
 }: {
-  readonly screen: Pick<SignedInScreen, "person" | "credit" | "debt" | "coins"> & {
+  readonly screen: Pick<SignedInScreen, "person" | "credit" | "debt" | "coins" | "order"> & {
     readonly copied?: SignedInScreen["copied"] | undefined;
   };
 }) {
   const { say, money } = useWording();
+  const budget = debt || coins || copied?.pages ? undefined : findPayingBudget(order);
   return (
     <>
       <span className={head.who} dir="auto">
         {sanitizeText(person)}
       </span>
-      {(credit !== undefined || debt || coins || copied) && (
+      {budget && <Budget {...budget} />}
+      {!budget && (credit !== undefined || debt || coins || copied) && (
         <span className={head.credit} role="status">
           {debt && <Debt amount={money(debt)} />}{" "}
           {credit !== undefined && (credit > 0 || !debt) && <Credit credit={money(credit)} />}{" "}
@@ -96,6 +99,23 @@ function UserSummary({
         </span>
       )}
     </>
+  );
+}
+
+/** Returns the budget that pays for all that the green key would print, if the user may see what it has left. */
+function findPayingBudget(order: Order | undefined): ListRow["paidBy"] {
+  const first = order?.rows[0]?.paidBy;
+  const paysAll = order?.rows.every(({ paidBy }) => paidBy?.purse === first?.purse);
+  return paysAll && first?.spendable !== undefined ? first : undefined;
+}
+
+function Budget(budget: NonNullable<ListRow["paidBy"]>) {
+  const { say, money, language } = useWording();
+  return (
+    <span className={`${head.credit} ${head.budget}`} role="status">
+      <span>{say("screen.credit.budget", { name: payerLabel(language, budget) })}</span>{" "}
+      <b>{money(budget.spendable ?? 0)}</b>
+    </span>
   );
 }
 

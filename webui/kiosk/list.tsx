@@ -9,12 +9,9 @@ import {
   IconLock,
   IconTrash,
 } from "@tabler/icons-react";
-import { useContext } from "react";
+import { type ReactElement, useContext } from "react";
 import { isWhollyOffered } from "../../daemon/words/offered-pages.ts";
-import { insertSentence } from "../../daemon/words/photocopy-sentences.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
-import { lazyComponent } from "../shared/lazy-component.tsx";
-import phone from "./code.module.css";
 import { Heading } from "./controls.tsx";
 import { type JobWording, useJobWording } from "./job-wording.ts";
 import { HasKeypadContext, usePress } from "./keys.ts";
@@ -22,15 +19,11 @@ import css from "./kiosk.module.css";
 import { OrderNotices } from "./order-notices.tsx";
 import { Payer } from "./payer.tsx";
 import { PrinterPicture } from "./printer-choice.tsx";
-import { ScanButton, useCanScan } from "./scan-button.tsx";
+import { describeCopier, PortalCode } from "./services.tsx";
 import type { ListRow, ScreenOf } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { IconKey, Mark, Tile, TileGroup, Tiles } from "./tiles.tsx";
 import { useWording } from "./wording.ts";
-
-const QrCode = lazyComponent(() => import("../shared/qr-code.tsx").then((file) => file.default), {
-  coming: <svg className={phone.code} aria-hidden />,
-});
 
 /** The keypad's # key leads to the basket, which lists only the selected documents. */
 type ListState = ScreenOf<"list" | "basket">;
@@ -38,15 +31,30 @@ type ListState = ScreenOf<"list" | "basket">;
 /** A longer list begins with its further keys, because they would be pages away at its end. */
 const maxRowsBeforeKeys = 4;
 
-export function JobListScreen({ screen }: { readonly screen: ListState }) {
+const maxKeysInRow = 3;
+
+interface ListProps<Screen> {
+  readonly screen: Screen;
+  /** The keys that lead to photocopies, scans and more credit. */
+  readonly services: readonly ReactElement[];
+}
+
+export function JobListScreen({ screen, services }: ListProps<ListState>) {
   const { say, offer } = useJobWording();
   const hasKeypad = useContext(HasKeypadContext);
-  const canScan = useCanScan();
   const list = screen.state === "list" ? screen : undefined;
   const rows = (!hasKeypad && list?.allRows) || screen.rows;
   const offered = rows.find(isWhollyOffered);
-  const keys = (rows.length > 1 || (list?.pages ?? 1) > 1 || canScan || screen.payer?.keys) && (
-    <ListKeys screen={screen} />
+  const ownKeys = useListKeys(screen);
+  const hasOwnKeys = rows.length > 1 || (list?.pages ?? 1) > 1 || services.length > 0 || screen.payer?.keys;
+  const allKeys = hasOwnKeys ? [...ownKeys, ...services] : [];
+  const keys = (allKeys.length > maxKeysInRow ? [ownKeys, services] : [allKeys]).map(
+    (row) =>
+      row[0] && (
+        <div key={row[0].key} className={tiles.actions}>
+          {row}
+        </div>
+      ),
   );
   const areKeysFirst = rows.length > maxRowsBeforeKeys && !hasKeypad;
   return (
@@ -57,53 +65,44 @@ export function JobListScreen({ screen }: { readonly screen: ListState }) {
         </Heading>
       </div>
       <Tiles key={list?.page}>
-        {areKeysFirst && keys}
+        {areKeysFirst && keys[0]}
         {rows.map((row, index) => (
           <JobRow key={row.job} row={row} badge={list && String(index + 1)} />
         ))}
-        {!areKeysFirst && keys}
+        {keys.slice(areKeysFirst ? 1 : 0)}
         {list && list.unlisted > 0 && (
           <p className={css.text}>{say("screen.list.unlisted", { n: list.unlisted })}</p>
         )}
       </Tiles>
-      {!keys && <ScanButton />}
       <OrderNotices screen={screen} remarks={offered ? offer(offered) : []} />
     </div>
   );
 }
 
-function ListKeys({ screen }: { readonly screen: ListState }) {
+function useListKeys(screen: ListState): ReactElement[] {
   const { say } = useWording();
   const hasKeypad = useContext(HasKeypadContext);
-  if (screen.state === "basket")
-    return (
-      <div className={tiles.actions}>
-        <Tile act="*" lead={<IconArrowLeft aria-hidden />} label={say("kiosk.back")} />
-        {!screen.digitsChoose && (
-          <Tile act="4" lead={<IconTrash aria-hidden />} label={say("kiosk.delete")} />
-        )}
-        <Payer screen={screen} />
-      </div>
-    );
-  const { jobs, chosen, choosable, page, pages } = screen;
-  return (
-    <div className={tiles.actions}>
-      {jobs > 1 && (
-        <Tile
-          act="0"
-          lead={<IconChecks aria-hidden />}
-          label={say(choosable > 0 ? "kiosk.list.all" : "kiosk.list.clear")}
-        />
-      )}
-      {hasKeypad && pages > 1 && <Tile act="9" label={say("kiosk.choices.more", { page, pages })} />}
-      {chosen > 1 ? (
-        <Tile act="#" lead={<IconList aria-hidden />} label={say("kiosk.list.chosen")} />
-      ) : (
-        <ScanButton />
-      )}
-      <Payer screen={screen} />
-    </div>
+  const payer = (screen.payer?.pays ?? screen.payer?.keys) !== undefined && (
+    <Payer key="payer" screen={screen} />
   );
+  if (screen.state === "basket")
+    return [
+      <Tile key="back" act="*" lead={<IconArrowLeft aria-hidden />} label={say("kiosk.back")} />,
+      !screen.digitsChoose && (
+        <Tile key="delete" act="4" lead={<IconTrash aria-hidden />} label={say("kiosk.delete")} />
+      ),
+      payer,
+    ].filter((key) => key !== false);
+  const { jobs, chosen, choosable, page, pages } = screen;
+  const allLabel = say(choosable > 0 ? "kiosk.list.all" : "kiosk.list.clear");
+  return [
+    jobs > 1 && <Tile key="all" act="0" lead={<IconChecks aria-hidden />} label={allLabel} />,
+    hasKeypad && pages > 1 && <Tile key="more" act="9" label={say("kiosk.choices.more", { page, pages })} />,
+    chosen > 1 && (
+      <Tile key="chosen" act="#" lead={<IconList aria-hidden />} label={say("kiosk.list.chosen")} />
+    ),
+    payer,
+  ].filter((key) => key !== false);
 }
 
 /**
@@ -112,46 +111,22 @@ function ListKeys({ screen }: { readonly screen: ListState }) {
  */
 export function EmptyList({
   screen,
+  services,
   portal,
-}: {
-  readonly screen: ScreenOf<"list">;
-  readonly portal: string;
-}) {
-  const { copied, debt } = screen;
-  const copierHint = debt ? "kiosk.copier.debt" : "kiosk.copier.hint";
-  const { say, money } = useWording();
+}: ListProps<ScreenOf<"list">> & { readonly portal: string }) {
+  const wording = useWording();
+  const copier = describeCopier(screen, wording);
   return (
     <div className={tiles.body}>
       <div className={tiles.beside}>
-        {copied ? (
-          <PrinterPicture />
-        ) : (
-          <QrCode
-            className={phone.code}
-            text={portal}
-            label={say("kiosk.portal.code", { address: new URL(portal).origin })}
-          />
-        )}
+        {copier ? <PrinterPicture /> : <PortalCode portal={portal} />}
         <div>
-          <Heading quiet>
-            {copied === undefined
-              ? say("kiosk.list.none")
-              : copied.pages === 0
-                ? say(copied.obstacle ? "kiosk.copier-locked" : "kiosk.copier")
-                : say("screen.copied", {
-                    n: copied.pages,
-                    amount: copied.offered ? say("offer.price") : money(copied.amount),
-                  })}
-          </Heading>
-          <p className={css.text}>
-            {copied?.obstacle
-              ? (insertSentence({ say, money }, screen) ?? say(`screen.no-copies.${copied.obstacle}`))
-              : say(copied ? copierHint : "kiosk.list.none.hint")}
-          </p>
+          <Heading quiet>{copier?.title ?? wording.say("kiosk.list.none")}</Heading>
+          <p className={css.text}>{copier?.hint ?? wording.say("kiosk.list.none.hint")}</p>
         </div>
       </div>
       <div className={tiles.actions}>
-        <ScanButton />
+        {services}
         <Payer screen={screen} />
       </div>
     </div>

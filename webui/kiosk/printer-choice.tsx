@@ -2,7 +2,7 @@
 import { refusedPriceKey } from "../../daemon/words/missing-price.ts";
 import { Heading } from "./controls.tsx";
 import { usePress } from "./keys.ts";
-import { PrinterStatus } from "./printers.tsx";
+import { PrinterWhereabouts } from "./printers.tsx";
 import type { Order } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { Tile, Tiles } from "./tiles.tsx";
@@ -45,7 +45,7 @@ export function PrinterChoice({ order, chosen, close }: PrinterChoiceProps) {
             key={choice.printer}
             lead={<PrinterPicture />}
             label={printerName(choice.printer)}
-            note={<PrinterStatus name={choice.printer} />}
+            note={<PrinterWhereabouts name={choice.printer} />}
             price={priceAt(choice)}
             isChosen={chosen.includes(choice.printer)}
             act={() => {

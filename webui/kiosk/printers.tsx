@@ -55,6 +55,18 @@ export function PrinterStatus({ name, named = false, state: fresher }: PrinterSt
   );
 }
 
+/** Shows a printer's state, and where it stands unless all printers of the terminal stand there. */
+export function PrinterWhereabouts({ name }: { readonly name: string }) {
+  const printers = useTerminalPrinters();
+  const location = printers.find((printer) => printer.name === name)?.location;
+  return (
+    <span className={css.whereabouts}>
+      <PrinterStatus name={name} />
+      {location && printers.some((other) => other.location !== location) && <bdi>{location}</bdi>}
+    </span>
+  );
+}
+
 /** Shows why any of this terminal's printers has stopped, so that users know before they present a card. */
 export function StoppedPrinters() {
   const { say, reasons, printerName } = useWording();

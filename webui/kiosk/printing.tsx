@@ -7,7 +7,7 @@ import css from "./kiosk.module.css";
 import { OrderNotices } from "./order-notices.tsx";
 import parts from "./parts.module.css";
 import { PrinterPicture, usePriceAtPrinter } from "./printer-choice.tsx";
-import { PrinterStatus, useTerminalPrinters } from "./printers.tsx";
+import { PrinterWhereabouts, useTerminalPrinters } from "./printers.tsx";
 import type { ScreenOf } from "./screens.ts";
 import tiles from "./tiles.module.css";
 import { Mark, Tile, Tiles } from "./tiles.tsx";
@@ -57,6 +57,10 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
   const { say, count, reasons, printerName } = useWording();
   const { mayStop, printer, expected, impressions, resumable, keeps } = screen;
   const hasKeypad = useContext(HasKeypadContext);
+  const priceAt = usePriceAtPrinter();
+  const prices = new Map<string, string | undefined>(
+    screen.restPrices?.map((choice) => [choice.printer, priceAt(choice)]),
+  );
   const others = useTerminalPrinters().filter(
     ({ name, state }) =>
       screen.others?.some((other) => other === name) && state !== "stopped" && state !== "unreachable",
@@ -67,7 +71,8 @@ export function StoppedScreen({ screen }: { readonly screen: ScreenOf<"stopped">
       act={{ on: "printer", printer: name }}
       lead={<Mark isRound />}
       label={say("kiosk.finish.at", { printer: printerName(name) })}
-      note={<PrinterStatus name={name} />}
+      note={<PrinterWhereabouts name={name} />}
+      price={prices.get(name)}
     />
   ));
   return (
@@ -139,7 +144,7 @@ export function RestScreen({ screen, stop }: RestScreenProps) {
                 lead={<Mark isRound />}
                 isChosen={screen.at?.includes(choice.printer)}
                 label={say("kiosk.finish.at", { printer: printerName(choice.printer) })}
-                note={<PrinterStatus name={choice.printer} />}
+                note={<PrinterWhereabouts name={choice.printer} />}
                 price={priceAt(choice)}
               />
             ))}

@@ -3,16 +3,17 @@
 import { offerSentences, priceOrOfferedText } from "../../daemon/words/offered-pages.ts";
 import { IconPlayerStop, IconScan, IconSend, IconTrash, IconX } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
-import { useEffect, useState } from "react";
-import { createPortal } from "react-dom";
+import { useState } from "react";
 import type { KioskScanView } from "../../daemon/features/scans/routes.ts";
 import { formatBytes } from "../../daemon/words/format.ts";
 import { useApiAction } from "../shared/actions.ts";
 import type { Bound } from "../shared/form.tsx";
 import { setAnswer } from "../shared/queries.ts";
-import { ButtonBar, Emblem, Heading, KeyButton, ScreenBody, TouchButton } from "./controls.tsx";
+import { ButtonBar, Emblem, Heading, KeyButton, ScreenBody } from "./controls.tsx";
 import css from "./kiosk.module.css";
 import panel from "./scan-panel.module.css";
+import tiles from "./tiles.module.css";
+import { Tile, TileGroup, Tiles, TitleBar } from "./tiles.tsx";
 import { useWording } from "./wording.ts";
 
 type Target = KioskScanView["targets"][number];
@@ -23,35 +24,28 @@ interface Props {
 }
 
 export default function ScanPanel({ scan, close }: Props) {
+  const { say } = useWording();
   // True if no scan was running or awaiting review when the panel opened, so that an earlier, finished scan
   // is not shown again.
   const [isFresh, setFresh] = useState(scan.state !== "scanning" && scan.state !== "ready");
-  useKeyCapture(close);
   const stage = isFresh || scan.state === undefined ? undefined : scan.state;
-  return createPortal(
-    <div className={`${css.base} ${panel.panel}`} role="dialog" aria-modal="true">
+  return (
+    <div className={panel.panel} role="dialog" aria-label={say("kiosk.scan")}>
       {stage === undefined && <ScanOptions scan={scan} close={close} begun={() => setFresh(false)} />}
       {stage === "scanning" && <ScanProgress scan={scan} />}
       {stage === "ready" && <ScanReview scan={scan} />}
       {(stage === "done" || stage === "failed") && (
         <ScanResult scan={scan} close={close} again={() => setFresh(true)} />
       )}
-    </div>,
-    document.body,
+    </div>
   );
 }
 
 /** Warns that a scan started at the scanner's own panel arrived only in part. */
 export function CutUploadPanel({ close }: Pick<Props, "close">) {
   const { say } = useWording();
-  useKeyCapture(close);
-  return createPortal(
-    <div
-      className={`${css.base} ${panel.panel}`}
-      role="alertdialog"
-      aria-modal="true"
-      aria-label={say("kiosk.scan.cut")}
-    >
+  return (
+    <div className={panel.panel} role="alertdialog" aria-label={say("kiosk.scan.cut")}>
       <ScreenBody center>
         <Heading>{say("kiosk.scan.cut")}</Heading>
         <p className={css.warning}>{say("scan.cut.transfer")}</p>
@@ -59,23 +53,8 @@ export function CutUploadPanel({ close }: Pick<Props, "close">) {
       <ButtonBar>
         <KeyButton kind="main" icon={IconX} label={say("kiosk.scan.close")} act={close} />
       </ButtonBar>
-    </div>,
-    document.body,
+    </div>
   );
-}
-
-/** Captures keypad keys while a panel is open, so that they do not reach the job list underneath. */
-function useKeyCapture(close: () => void): void {
-  useEffect(() => {
-    const captureKey = (event: KeyboardEvent): void => {
-      if (["Tab", "Shift", "Enter", " "].includes(event.key)) return;
-      event.preventDefault();
-      event.stopPropagation();
-      if (event.key === "*" || event.key === "Escape" || event.key === "Backspace") close();
-    };
-    window.addEventListener("keydown", captureKey, true);
-    return () => window.removeEventListener("keydown", captureKey, true);
-  }, [close]);
 }
 
 const colors = ["color", "grey"] as const;
@@ -106,10 +85,21 @@ function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => voi
     },
   );
   return (
-    <>
-      <ScreenBody>
-        <Heading quiet>{say("kiosk.scan.title")}</Heading>
-        <p className={css.text}>{say("kiosk.scan.hint")}</p>
+    <div className={tiles.body}>
+      <TitleBar title={say("kiosk.scan.title")} back={close}>
+        <Tile
+          lead={<IconScan aria-hidden />}
+          label={say("kiosk.scan.start")}
+          disabled={start.isPending}
+          act={() => start.mutate()}
+        />
+      </TitleBar>
+      {start.error ? (
+        <p className={css.warning}>{start.error.message}</p>
+      ) : (
+        <p className={`${css.text} ${panel.hint}`}>{say("kiosk.scan.hint")}</p>
+      )}
+      <Tiles>
         {scanners.length > 1 && (
           <OptionGroup
             options={scanners.map(({ name, title }) => ({ value: name, label: title ?? name }))}
@@ -117,22 +107,18 @@ function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => voi
             change={setScanner}
           />
         )}
-        <OptionGroup
-          options={colors.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
-          value={color}
-          change={setColor}
-        />
-        <OptionGroup
-          options={sides.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
-          value={side}
-          change={setSide}
-        />
-        <OptionGroup<Size>
-          narrow
-          options={[{ value: "any", label: say("kiosk.scan.any-size") }, ...papers]}
-          value={size}
-          change={setSize}
-        />
+        <div className={tiles.actions}>
+          <OptionGroup
+            options={colors.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
+            value={color}
+            change={setColor}
+          />
+          <OptionGroup
+            options={sides.map((value) => ({ value, label: say(`kiosk.scan.${value}`) }))}
+            value={side}
+            change={setSide}
+          />
+        </div>
         <OptionGroup
           options={targets.map((target) => ({
             value: target,
@@ -144,43 +130,27 @@ function ScanOptions({ scan, close, begun }: Props & { readonly begun: () => voi
           value={to}
           change={setTo}
         />
-        {start.error && <p className={css.warning}>{start.error.message}</p>}
-      </ScreenBody>
-      <ButtonBar>
-        <KeyButton icon={IconX} label={say("kiosk.scan.close")} act={close} />
-        <KeyButton
-          kind="main"
-          icon={IconScan}
-          label={say("kiosk.scan.start")}
-          disabled={start.isPending}
-          act={() => start.mutate()}
+        <OptionGroup<Size>
+          options={[{ value: "any", label: say("kiosk.scan.any-size") }, ...papers]}
+          value={size}
+          change={setSize}
         />
-      </ButtonBar>
-    </>
+      </Tiles>
+    </div>
   );
 }
 
 interface OptionGroupProps<Value extends string> extends Bound<Value> {
   readonly options: readonly { readonly value: Value; readonly label: string; readonly note?: string }[];
-  /** Set this if the options' labels are short enough to fit on one line. */
-  readonly narrow?: true;
 }
 
-function OptionGroup<Value extends string>({ options, value, change, narrow }: OptionGroupProps<Value>) {
+function OptionGroup<Value extends string>({ options, value, change }: OptionGroupProps<Value>) {
   return (
-    <div className={panel.choice} data-narrow={narrow}>
-      {options.map((option) => (
-        <TouchButton
-          key={option.value}
-          className={panel.option}
-          aria-pressed={option.value === value}
-          onClick={() => change(option.value)}
-        >
-          <span>{option.label}</span>
-          {option.note !== undefined && <span className={panel.note}>{option.note}</span>}
-        </TouchButton>
+    <TileGroup>
+      {options.map(({ value: option, label, note }) => (
+        <Tile key={option} label={label} note={note} isChosen={option === value} act={() => change(option)} />
       ))}
-    </div>
+    </TileGroup>
   );
 }
 

@@ -17,6 +17,6 @@ export function CurrentScreen({ screen, view }: { readonly screen: KioskScreen; 
   return isSignInState(screen) ? (
     <SignInScreen screen={screen} portal={view.portal} />
   ) : (
-    <SessionScreen screen={screen} portal={view.portal} />
+    <SessionScreen screen={screen} view={view} />
   );
 }

@@ -1,5 +1,5 @@
 // Maps each state of a user's session to its screen. A new state fails to compile until it has a screen.
-import { useState } from "react";
+import { type ReactElement, useState } from "react";
 import { PayerScreen } from "./payer.tsx";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { DeletionScreen, PriceChangedScreen } from "./confirmations.tsx";
@@ -13,24 +13,28 @@ import { PrinterChoice } from "./printer-choice.tsx";
 import { PrintingScreen, RestScreen, StoppedScreen } from "./printing.tsx";
 import { QuestionScreen } from "./question.tsx";
 import { ResultScreen } from "./result.tsx";
-import type { Remedy, SessionState } from "./screens.ts";
+import type { KioskView, Remedy, SessionState } from "./screens.ts";
+import { useServices } from "./services.tsx";
 import { SessionKeys } from "./session-keys.tsx";
 
 const SecretScreen = lazyComponent(() => import("./unlock-document.tsx").then((file) => file.default));
 
 interface SessionScreenProps {
   readonly screen: SessionState;
-  readonly portal: string;
+  readonly view: KioskView;
 }
 
-export default function SessionScreen({ screen, portal }: SessionScreenProps) {
+export default function SessionScreen({ screen, view }: SessionScreenProps) {
   // What was opened or ticked on one screen is not carried to the next, nor to the next person.
-  return <FramedScreen key={`${screen.state} ${screen.person}`} screen={screen} portal={portal} />;
+  return <FramedScreen key={`${screen.state} ${screen.person}`} screen={screen} view={view} />;
 }
 
-function FramedScreen({ screen, portal }: SessionScreenProps) {
+function FramedScreen({ screen, view }: SessionScreenProps) {
   const [isChoosing, setChoosing] = useState(false);
   const [ticked, setTicked] = useState<Remedy>();
+  const { keys, panel } = useServices(screen, view);
+  // Nothing prints while a service hides the list and its warnings.
+  const { order: _hidden, ...withoutOrder } = screen;
   const remedy =
     screen.state === "job" ? screen.ways?.find(({ change }) => change.way === ticked?.change.way) : undefined;
   return (
@@ -38,19 +42,25 @@ function FramedScreen({ screen, portal }: SessionScreenProps) {
       {isChoosing && screen.order ? (
         <PrinterChoice order={screen.order} chosen={screen.at ?? []} close={() => setChoosing(false)} />
       ) : (
-        <Body screen={screen} portal={portal} remedy={remedy} choose={setTicked} />
+        (panel ?? <Body screen={screen} services={keys} view={view} remedy={remedy} choose={setTicked} />)
       )}
-      <SessionKeys screen={screen} remedy={remedy} isChoosing={isChoosing} setChoosing={setChoosing} />
+      <SessionKeys
+        screen={panel ? withoutOrder : screen}
+        remedy={remedy}
+        isChoosing={isChoosing}
+        setChoosing={setChoosing}
+      />
     </>
   );
 }
 
 interface BodyProps extends SessionScreenProps {
+  readonly services: readonly ReactElement[];
   readonly remedy: Remedy | undefined;
   readonly choose: (remedy: Remedy | undefined) => void;
 }
 
-function Body({ screen, portal, remedy, choose }: BodyProps) {
+function Body({ screen, view, services, remedy, choose }: BodyProps) {
   switch (screen.state) {
     case "opening":
       return <OpeningScreen screen={screen} />;
@@ -58,9 +68,9 @@ function Body({ screen, portal, remedy, choose }: BodyProps) {
       return <MessageScreen screen={screen} />;
     case "list":
       return screen.jobs === 0 ? (
-        <EmptyList screen={screen} portal={portal} />
+        <EmptyList screen={screen} services={services} portal={view.portal} />
       ) : (
-        <JobListScreen screen={screen} />
+        <JobListScreen screen={screen} services={services} />
       );
     case "job":
       return <JobScreen screen={screen} remedy={remedy} choose={choose} />;
@@ -77,7 +87,7 @@ function Body({ screen, portal, remedy, choose }: BodyProps) {
       return screen.stop ? (
         <RestScreen screen={screen} stop={screen.stop} />
       ) : (
-        <JobListScreen screen={screen} />
+        <JobListScreen screen={screen} services={services} />
       );
     case "change":
       return <ChangeScreen screen={screen} />;

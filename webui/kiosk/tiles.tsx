@@ -161,9 +161,11 @@ interface TitleBarProps {
   readonly note?: string;
   /** By default, going back is the * key. */
   readonly back?: () => void;
+  /** A key at the end of the bar. */
+  readonly children?: ReactNode;
 }
 
-export function TitleBar({ title, note, back }: TitleBarProps) {
+export function TitleBar({ title, note, back, children }: TitleBarProps) {
   const { say } = useWording();
   const press = usePress();
   return (
@@ -176,6 +178,7 @@ export function TitleBar({ title, note, back }: TitleBarProps) {
         <bdi>{title}</bdi>
       </Heading>
       {note && <p>{note}</p>}
+      {children}
     </div>
   );
 }

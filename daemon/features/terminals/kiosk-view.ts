@@ -1,5 +1,6 @@
 // Builds the view that a kiosk page gets of its terminal and the printers beside it.
 
+import { defined } from "../../domain/defined.ts";
 import type { PrinterName, TerminalName } from "../../domain/ids.ts";
 import type { Refusal } from "../../domain/refusal.ts";
 import { printerTitleOf, printerTitles } from "../../http/printer-titles.ts";
@@ -34,6 +35,10 @@ export async function buildKioskView(
     portal: buildPortalUrl(context, terminal.printers),
     simulated,
     hasKeypad: !simulated && devices.some(({ kind, state }) => kind === "keypad" && state === "ready"),
+    placesToPay: {
+      ...context.accounting.query({ name: "places-to-pay" }),
+      coins: context.paymentDevices.coinAcceptorAt(name)?.coins !== undefined,
+    },
   };
 }
 
@@ -53,5 +58,13 @@ function buildPortalUrl(context: TerminalsContext, printers: readonly PrinterNam
 export const listTerminalPrinters = (context: TerminalsContext, name: TerminalName): KioskView["printers"] =>
   (context.accounting.query({ name: "terminal", terminal: name })?.printers ?? []).map((printer) => {
     const { state, reasons } = context.printers.condition(printer);
-    return { name: printer, ...printerTitleOf(context, printer), state, reasons: [...reasons] };
+    const { site } = context.accounting.query({ name: "printer", printer }) ?? {};
+    const location = site && context.accounting.query({ name: "unit-title", kind: "site", unit: site });
+    return {
+      name: printer,
+      ...printerTitleOf(context, printer),
+      ...defined({ location }),
+      state,
+      reasons: [...reasons],
+    };
   });

@@ -20,8 +20,9 @@ export function* answerPriceQueries(
   for (const run of Map.groupBy(open, ({ job, together }) => (together ? "" : job)).values()) {
     const byJob = [...Map.groupBy(run, ({ job }) => job).values()];
     const jobs = byJob.map((asked) => {
-      const { job, ticket } = asked[0] as PriceQuery;
-      return { job, ticket, printers: asked.map(({ printer }) => printer) };
+      const { job, ticket, stoppedAfter } = asked[0] as PriceQuery;
+      const printers = asked.map(({ printer }) => printer);
+      return stoppedAfter === undefined ? { job, ticket, printers } : { job, stoppedAfter, printers };
     });
     const explanations = (yield* accounting.query({
       name: "explain-many-releases",

@@ -4,21 +4,24 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { buildCalibrationPdf } from "../../../daemon/printing/printers/calibration.ts";
+import { type Language, say } from "../../../daemon/words/index.ts";
+import { startModule } from "../../fakes/io-module.ts";
 import { screenshotFolder } from "../../setup/pictures.ts";
 import { needs } from "../../setup/tools.ts";
-import { printJob, type TestBox } from "../box-process.ts";
+import { printJob, type TestBox, until } from "../box-process.ts";
 import { addLibrary, pagesOn, sendThesis } from "../finish-fixture.ts";
-import { fetchUser, startHall, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
+import { fetchUser, pressKeys, startHall, waitForEndedJobs, waitForPricedJobs } from "../hall.ts";
 // biome-ignore lint/correctness/useImportExtensions: what runs in a page is JavaScript, its types beside it
 import { illegible } from "../illegible.mjs";
 import { openKioskScreen } from "../kiosk-screen.ts";
+import { openConsole } from "../console.ts";
 import { addPerson } from "../box-process.ts";
 
 const options = { skip: needs("chromium-headless-shell"), timeout: 600_000 };
 const medium = { width: 800, height: 480 };
 const sizes = [{ width: 480, height: 320 }, { width: 1280, height: 800 }, medium];
 /** German has the longest words. */
-const otherLanguages = ["en", "de"];
+const otherLanguages = ["en", "de"] as const;
 
 const keyBoxes = `[...document.querySelectorAll("footer button")].map((key) => JSON.stringify(key.getBoundingClientRect()))`;
 /** Names the buttons of the body that reach under the keys, or are as green as the key that prints. */
@@ -31,15 +34,15 @@ const strayButtons = `[...document.querySelectorAll("main button:not(footer *)")
 /** Opens the terminal in several languages. The French screen is the one that is touched. */
 async function openScreens(t: TestContext, box: TestBox) {
   const french = await openKioskScreen(t, box, { size: medium, language: "fr" });
-  const screens = new Map([["fr", french]]);
+  const screens = new Map<Language, typeof french>([["fr", french]]);
   for (const language of otherLanguages)
     screens.set(language, await openKioskScreen(t, box, { size: medium, language }));
   const boxes = new Map<number, readonly string[]>();
   const problems: string[] = [];
-  const check = async (name: string, text: RegExp): Promise<void> => {
+  const check = async (name: string, text: RegExp, checkedSizes = sizes): Promise<void> => {
     await french.waitForElement(french.page.getByText(text).first());
     for (const [language, { page, resize }] of screens)
-      for (const size of sizes) {
+      for (const size of checkedSizes) {
         await resize(size);
         const look = `frame-${name}-${size.width}-${language}`;
         if (language === "fr") await page.screenshot({ path: join(screenshotFolder, `${look}.png`) });
@@ -54,10 +57,16 @@ async function openScreens(t: TestContext, box: TestBox) {
         boxes.set(size.width, keys);
       }
   };
+  /** Touches, in each language, a key that acts on its own page alone. */
+  const open = async (
+    key: "kiosk.scan" | "kiosk.field.type" | "photocopy.title" | "pay.title" | "kiosk.back",
+  ): Promise<void> => {
+    for (const [language, { pick }] of screens) await pick(say(language, key));
+  };
   const togglePrinters = async (): Promise<void> => {
     for (const { page } of screens.values()) await page.locator("[data-key=printer]").click();
   };
-  return { ...french, check, togglePrinters, problems };
+  return { ...french, check, open, togglePrinters, problems };
 }
 
 /** Gives the terminal ten printers, most of them with long titles. */
@@ -66,7 +75,7 @@ async function addPrinters({ client }: TestBox, uri: string): Promise<void> {
   for (const [n, printer] of further.entries())
     await client.call("PUT /api/v1/printers/{printer}", {
       params: { printer },
-      body: { uri, title: `Salle ${n + 11} du bâtiment des sciences` },
+      body: { uri, title: `Salle ${n + 11} du bâtiment des sciences`, site: "Campus de la Grande Prairie" },
     });
   const printers = ["hall", "library", ...further];
   await client.call("PUT /api/v1/queues/{queue}", {
@@ -98,7 +107,7 @@ test(
     hall.jam(6);
     await press(/Imprimer 14 pages.*0,70/);
     await check("jam", /Terminer à library/);
-    await press(/Terminer à library/);
+    await press(/Terminer à library.*0,16/);
     await check("rest", /6 pages sorties sur 14, payées 0,30/);
     await press(/Imprimer 8 pages.*0,16/);
     await check("printing", /Page \d sur 8/);
@@ -152,6 +161,80 @@ test(
     await press("Continuer");
     await turnTo(/Attend l'accord/);
     await check("awaited", /Attend l'accord de Mme Martin/);
+    const desk = await openConsole(t, box, {}, "/admin/jobs");
+    await desk.page.getByText("Attend l'accord de Mme Martin").waitFor();
+    await desk.picture("frame-awaited-console");
+    assert.deepEqual(problems, []);
+  },
+);
+
+test(
+  "the keys stay beside the list's services and a keyboard, and an open list follows the set-up",
+  options,
+  async (t) => {
+    const { box, printer } = await startHall(t, { printer: { pageMs: 1_000 } });
+    await box.client.call("PUT /api/v1/tills/{till}", {
+      params: { till: "desk" },
+      body: { title: "Accueil" },
+    });
+    await box.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
+      params: { scanner: "copier" },
+      body: { terminal: "hall", escl: box.ready.http },
+    });
+    const module = await startModule();
+    t.after(() => module.close());
+    await box.client.call("PUT /api/v1/copiers/{copier}", {
+      params: { copier: "copier" },
+      body: { address: "127.0.0.1", terminal: "hall", interface: "coin-box", module: module.address },
+    });
+    await sendThesis(box, 30);
+    const { card, press, turnTo, check, open, problems } = await openScreens(t, box);
+    await card();
+    await check("services", /Numériser/);
+    for (const [key, text] of [
+      ["kiosk.scan", /Recto verso/],
+      ["pay.title", /à la caisse/],
+      ["photocopy.title", /Faites vos copies/],
+    ] as const) {
+      await open(key);
+      await check(key, text);
+      await open("kiosk.back");
+    }
+
+    await box.client.call("PUT /api/v1/prices/{price}", {
+      params: { price: "default" },
+      body: { mono: 300, color: 2000 },
+    });
+    await turnTo(/Thesis.*0,90/);
+    await box.quoin("quota", "set", "user:amelie", "--pages", "2", "--period", "month");
+    await turnTo(/Thesis.*hors quota/);
+    await box.quoin("quota", "set", "user:amelie", "--pages", "900", "--period", "month");
+    await turnTo(/Thesis.*0,90/);
+    await box.quoin("right", "set", "*", "print", "no");
+    await turnTo(/^Thesis(?!.*0,90)/);
+    await box.quoin("right", "set", "*", "print", "yes");
+    await box.quoin("user", "set", "amelie", "--department", "Lettres");
+    await box.quoin("budget", "set", "department:Lettres", "--pays");
+    await box.quoin("budget", "allocate", "department:Lettres", "179.75", "--reason", "this year");
+    await check("budget", /Budget Lettres/);
+
+    await box.client.call("PUT /api/v1/job-fields", {
+      body: { fields: [{ name: "file", title: "Dossier", required: true }] },
+    });
+    await press(/Imprimer 30 pages/);
+    await open("kiosk.field.type");
+    await check("keyboard", /^w$/, sizes.slice(1));
+    await press(/^w$/);
+    await press("Saisir");
+    await until("the answer", async () => {
+      await pressKeys(box, "1");
+      return pagesOn(printer)[0];
+    });
+    await press("Arrêter");
+    const [stopped] = await waitForEndedJobs(box);
+    assert.ok(pagesOn(printer).length < 30);
+    assert.equal(stopped?.charged, 300 * pagesOn(printer).length);
+    await check("stopped", /imprimée/);
     assert.deepEqual(problems, []);
   },
 );

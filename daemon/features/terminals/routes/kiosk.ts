@@ -21,6 +21,8 @@ const printers = z.array(
   z.object({
     name: z.string(),
     title: z.string().exactOptional(),
+    /** Where the printer stands. */
+    location: z.string().exactOptional(),
     state: z.string(),
     reasons: z.array(z.string()),
   }),
@@ -63,6 +65,8 @@ export const kioskView = z
     simulated: z.boolean(),
     /** A real keypad is plugged in, so the page shows which key does the same as each button. */
     hasKeypad: z.boolean(),
+    /** Where people add credit: at these tills, in the portal, and with coins at this terminal. */
+    placesToPay: z.object({ tills: z.array(z.string()).readonly(), online: z.boolean(), coins: z.boolean() }),
   })
   .meta({ id: "Kiosk" });
 export type KioskView = z.output<typeof kioskView>;

@@ -15,6 +15,7 @@ export const terminal = {
   "screen.opening": "Hello {person}. Looking for your documents…",
   "screen.debt": "You owe {amount}",
   "screen.debt.short": "{amount} due",
+  "screen.credit.budget": "Budget {name}",
   "screen.credit": "Credit {credit}",
   "screen.list.none": "Nothing to print. Send a document and it will appear here.",
   "screen.list": { one: "{n} document to print", other: "{n} documents to print" },

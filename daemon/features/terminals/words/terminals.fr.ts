@@ -18,6 +18,7 @@ export const terminal: Translation<typeof english> = {
   "screen.opening": "Bonjour {person}. Recherche de vos documents…",
   "screen.debt": "Vous devez {amount}",
   "screen.debt.short": "Dû {amount}",
+  "screen.credit.budget": "Budget {name}",
   "screen.credit": "Crédit {credit}",
   "screen.list.none": "Aucun document à imprimer. Envoyez-en un, il s'affichera ici.",
   "screen.list": { one: "{n} document à imprimer", other: "{n} documents à imprimer" },

@@ -7,13 +7,19 @@ import { refuse } from "../../../domain/refusal.ts";
 import type { Explanation } from "../../../domain/jobs/release-step.ts";
 import { findStandIns } from "../../alike-printers.ts";
 import type { StateReader } from "../../reader.ts";
-import { type Depth, Rehearsal } from "../../release-explanation.ts";
+import { type Depth, listPlacesToPay, Rehearsal } from "../../release-explanation.ts";
 import { buildTrialJob, findUsualQueue, type TrialDocument } from "../../trial-job.ts";
 import { listVisitorPrices, type VisitorPrice } from "../../visitor-prices.ts";
 import type { QueryOf, QueryTable } from "../query-table.ts";
 
 interface PlannedReleases {
-  readonly jobs: readonly { job: JobId; printers: readonly PrinterName[]; ticket?: Ticket }[];
+  readonly jobs: readonly {
+    job: JobId;
+    printers: readonly PrinterName[];
+    ticket?: Ticket;
+    /** Explains instead the rest that the job's print would leave if it were stopped after these sides. */
+    stoppedAfter?: number;
+  }[];
   readonly depth: Depth;
 }
 
@@ -35,6 +41,7 @@ export interface ReleaseQueries {
     input: { jobs: readonly JobId[]; printers: readonly PrinterName[] };
     answer: readonly PrinterName[];
   };
+  "places-to-pay": { input: object; answer: ReturnType<typeof listPlacesToPay> };
   /** What a page costs a visitor of this group, which may be empty, at the printers of a queue. */
   "visitor-prices": { input: { queue: Queue; group: string }; answer: readonly VisitorPrice[] };
   /** Explains the release of a made-up document, now or at the time `at`. */
@@ -62,6 +69,7 @@ export const releaseQueries: QueryTable<ReleaseQueries> = {
       ),
     scope: { whole: "Its jobs are found with a scoped query." },
   },
+  "places-to-pay": { answer: listPlacesToPay, scope: { whole: "Every terminal shows them." } },
   "visitor-prices": { answer: listVisitorPrices, scope: { whole: "Anybody may read these prices." } },
   "try-release": {
     answer: tryRelease,
@@ -74,8 +82,9 @@ export const releaseQueries: QueryTable<ReleaseQueries> = {
 
 function explainReleases(state: StateReader, { jobs, depth }: PlannedReleases): LongWork<Explanation[][]> {
   const rehearsal = new Rehearsal(state, depth);
-  return mapInSteps(jobs, ({ job: id, printers, ticket }) => {
-    const job = state.jobs.job(id);
+  return mapInSteps(jobs, ({ job: id, printers, ticket, stoppedAfter }) => {
+    const whole = state.jobs.job(id);
+    const job = whole && stoppedAfter !== undefined ? rehearsal.stopAfter(whole, stoppedAfter) : whole;
     return job
       ? rehearsal.explain(job, ticket ?? job.ticket, printers)
       : printers.map(() => ({ refusal: refuse("job-not-found"), steps: [], ways: [] }));

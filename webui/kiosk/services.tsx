@@ -1,0 +1,157 @@
+// What the list offers besides printing: photocopies, scans and more credit. Each opens in the list's place.
+import { IconCoins, IconCopy, IconScan } from "@tabler/icons-react";
+import { type ReactElement, type ReactNode, useEffect, useState } from "react";
+import { insertSentence } from "../../daemon/words/photocopy-sentences.ts";
+import { whereToPaySentence } from "../../daemon/words/release-steps.ts";
+import { lazyComponent } from "../shared/lazy-component.tsx";
+import { useApi } from "../shared/queries.ts";
+import phone from "./code.module.css";
+import css from "./kiosk.module.css";
+import { PrinterPicture } from "./printer-choice.tsx";
+import type { KioskView, ScreenOf, SessionState } from "./screens.ts";
+import tiles from "./tiles.module.css";
+import { Tile, TitleBar } from "./tiles.tsx";
+import { type Wording, useWording } from "./wording.ts";
+
+const ScanPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.default));
+const CutUploadPanel = lazyComponent(() => import("./scan-panel.tsx").then((file) => file.CutUploadPanel));
+const QrCode = lazyComponent(() => import("../shared/qr-code.tsx").then((file) => file.default), {
+  coming: <svg className={phone.code} aria-hidden />,
+});
+
+/** Polling interval while the scan panel is open, to update its page count. */
+const refreshMs = 1_000;
+/** Polling interval for noticing that a scan which was started at the scanner's own panel arrived only in part. */
+const uploadRefreshMs = 4_000;
+
+/** The last interrupted upload whose warning was dismissed. React's state would be lost with each new screen. */
+let dismissedUpload: string | undefined;
+
+interface Services {
+  readonly keys: readonly ReactElement[];
+  /** Present while a service is open. */
+  readonly panel?: ReactNode;
+}
+
+export function useServices(screen: SessionState, view: KioskView): Services {
+  const wording = useWording();
+  const { say } = wording;
+  const [opened, setOpened] = useState<"copier" | "scan" | "credit">();
+  const [dismissed, setDismissed] = useState(dismissedUpload);
+  const { data: scan } = useApi("GET /api/v1/kiosk/scan", {
+    enabled: screen.state === "list",
+    refetchInterval: ({ state }) =>
+      opened === "scan" ? refreshMs : state.data?.uploads ? uploadRefreshMs : false,
+    gcTime: 0,
+    networkMode: "always",
+  });
+  const isCut = screen.state === "list" && !opened && (scan?.cutUpload ?? dismissed) !== dismissed;
+  const close = (): void => {
+    if (isCut) dismissedUpload = scan?.cutUpload;
+    setDismissed(dismissedUpload);
+    setOpened(undefined);
+  };
+  useKeyCapture(opened || isCut ? close : undefined);
+  if (screen.state !== "list") return { keys: [] };
+  const { tills, online, coins } = view.placesToPay;
+  const copier = describeCopier(screen, wording);
+  const services = [
+    // An empty list shows the copier itself.
+    { name: "copier", Icon: IconCopy, label: say("photocopy.title"), isOffered: copier && screen.jobs > 0 },
+    {
+      name: "scan",
+      Icon: IconScan,
+      label: say("kiosk.scan"),
+      isOffered: scan?.scanners[0] && scan.targets[0],
+    },
+    {
+      name: "credit",
+      Icon: IconCoins,
+      label: say("pay.title"),
+      isOffered: screen.prepays && (coins || online || tills.length > 0),
+    },
+  ] as const;
+  const panels = {
+    copier: copier && (
+      <Advice title={copier.title} picture={<PrinterPicture />} sentences={[copier.hint]} close={close} />
+    ),
+    scan: scan && <ScanPanel scan={scan} close={close} />,
+    credit: <CreditAdvice view={view} close={close} />,
+  };
+  return {
+    keys: services
+      .filter(({ isOffered }) => isOffered)
+      .map(({ name, Icon, label }) => (
+        <Tile key={name} lead={<Icon aria-hidden />} label={label} act={() => setOpened(name)} />
+      )),
+    panel: isCut ? <CutUploadPanel close={close} /> : opened && panels[opened],
+  };
+}
+
+/** Keeps a keyboard's keys from reaching the list for as long as there is a panel to close. */
+function useKeyCapture(close: (() => void) | undefined): void {
+  useEffect(() => {
+    if (!close) return;
+    const captureKey = (event: KeyboardEvent): void => {
+      if (["Tab", "Shift", "Enter", " "].includes(event.key)) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (event.key === "*" || event.key === "Escape" || event.key === "Backspace") close();
+    };
+    window.addEventListener("keydown", captureKey, true);
+    return () => window.removeEventListener("keydown", captureKey, true);
+  }, [close]);
+}
+
+/** Says how the copier stands that the user's sign-in unlocks, and what to do next. Undefined if there is none. */
+export function describeCopier(screen: ScreenOf<"list">, { say, money }: Wording) {
+  if (!screen.copied) return undefined;
+  const { pages, amount, offered, obstacle } = screen.copied;
+  return {
+    title:
+      pages === 0
+        ? say(obstacle ? "kiosk.copier-locked" : "kiosk.copier")
+        : say("screen.copied", { n: pages, amount: offered ? say("offer.price") : money(amount) }),
+    hint: obstacle
+      ? (insertSentence({ say, money }, screen) ?? say(`screen.no-copies.${obstacle}`))
+      : say(screen.debt ? "kiosk.copier.debt" : "kiosk.copier.hint"),
+  };
+}
+
+export function PortalCode({ portal }: Pick<KioskView, "portal">) {
+  const { say } = useWording();
+  const label = say("kiosk.portal.code", { address: new URL(portal).origin });
+  return <QrCode className={phone.code} text={portal} label={label} />;
+}
+
+function CreditAdvice({ view, close }: { readonly view: KioskView; readonly close: () => void }) {
+  const { say, language } = useWording();
+  const { tills, online, coins } = view.placesToPay;
+  const sentences = [
+    ...(coins ? [say("photocopy.add")] : []),
+    ...(online || tills.length > 0 || !coins ? [whereToPaySentence(language, view.placesToPay)] : []),
+  ];
+  const picture = online && <PortalCode portal={view.portal} />;
+  return <Advice title={say("pay.title")} picture={picture} sentences={sentences} close={close} />;
+}
+
+interface AdviceProps {
+  readonly title: string;
+  readonly picture: ReactNode;
+  readonly sentences: readonly string[];
+  readonly close: () => void;
+}
+
+const Advice = ({ title, picture, sentences, close }: AdviceProps) => (
+  <div className={tiles.body}>
+    <TitleBar title={title} back={close} />
+    <div className={tiles.beside}>
+      {picture}
+      <div className={css.body} data-center={!picture}>
+        {sentences.map((text) => (
+          <p key={text}>{text}</p>
+        ))}
+      </div>
+    </div>
+  </div>
+);
