@@ -1,6 +1,7 @@
 // Buttons that recur on many pages.
-import { Button, type ButtonProps } from "@mantine/core";
+import { Button, type ButtonProps, Group } from "@mantine/core";
 import { IconDownload, IconPlus } from "@tabler/icons-react";
+import { ProblemNotice } from "./states.tsx";
 
 interface ActionButtonProps extends ButtonProps {
   readonly action: { readonly mutate: () => void; readonly isPending: boolean };
@@ -9,6 +10,18 @@ interface ActionButtonProps extends ButtonProps {
 /** Runs an action, and spins until it ends. */
 export function ActionButton({ action, ...props }: ActionButtonProps) {
   return <Button variant="default" loading={action.isPending} onClick={() => action.mutate()} {...props} />;
+}
+
+/** An action's button in a row of its own, and its error. */
+export function ActionRow(props: ActionButtonProps & { readonly action: { readonly error: unknown } }) {
+  return (
+    <>
+      <Group>
+        <ActionButton {...props} />
+      </Group>
+      <ProblemNotice error={props.action.error} />
+    </>
+  );
 }
 
 export function AddButton(props: ButtonProps & { readonly onClick: () => void }) {

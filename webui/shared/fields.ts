@@ -30,7 +30,21 @@ export function useFields<Values extends object>(
   return { ...form, set, bind };
 }
 
-/** Binds fields to the parts of a value that is held elsewhere. `change` gets the whole new value. */
+/**
+ * Binds fields to the parts of a value that is held elsewhere. `change` gets the whole new value. `prefix` is the
+ * value's path in the form's request, such as "directory."; with it, texts take their limits from the route.
+ */
 export const bindParts =
-  <Values extends object>(values: Values, change: (values: NoInfer<Values>) => void): Bind<Values> =>
-  (name) => ({ value: values[name], change: (value) => change({ ...values, [name]: value }) });
+  <Values extends object>(
+    values: Values,
+    change: (values: NoInfer<Values>) => void,
+    prefix?: string,
+  ): Bind<Values> =>
+  (name) => ({
+    value: values[name],
+    change: (value) => change({ ...values, [name]: value }),
+    ...(prefix !== undefined && { "data-path": prefix + name }),
+  });
+
+/** Splits a typed list of addresses or names at spaces, commas and semicolons. */
+export const splitList = (typed: string): string[] => typed.split(/[\s,;]+/).filter(Boolean);

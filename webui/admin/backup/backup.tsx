@@ -1,8 +1,7 @@
 // Backup page: creates and downloads a backup, and offers the restore form beside it.
-import { Alert, Button, List, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Alert, Button, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { ReactNode } from "react";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
@@ -19,6 +18,7 @@ import { NightlyBackup } from "./nightly-backup.tsx";
 import { RestoreSection } from "./restore.tsx";
 import { Link, useSearchParams } from "wouter";
 import { restoreUrl } from "../parts/urls.ts";
+import { SentenceList } from "../parts/sentence-list.tsx";
 
 export function BackupPage() {
   const { say } = useWords();
@@ -47,6 +47,8 @@ export function BackupPage() {
   );
 }
 
+const held = ["accounts", "books", "printing", "settings"] as const;
+
 function BackupForm() {
   const { say, language } = useWords();
   const { data: about } = useQuery(aboutQuery);
@@ -56,16 +58,11 @@ function BackupForm() {
   const { data: backup } = download;
   return (
     <Section title={say("backup.take")}>
-      <TitledList title={say("backup.holds")}>
-        <List.Item>{say("backup.holds.accounts")}</List.Item>
-        <List.Item>{say("backup.holds.books")}</List.Item>
-        <List.Item>{say("backup.holds.printing")}</List.Item>
-        <List.Item>{say("backup.holds.settings")}</List.Item>
-      </TitledList>
-      <TitledList title={say("backup.lacks")}>
-        <List.Item>{say("backup.lacks.documents")}</List.Item>
-        <List.Item>{say("backup.lacks.file")}</List.Item>
-      </TitledList>
+      <TitledList title={say("backup.holds")} items={held.map((part) => say(`backup.holds.${part}`))} />
+      <TitledList
+        title={say("backup.lacks")}
+        items={[say("backup.lacks.documents"), say("backup.lacks.file")]}
+      />
       <Alert color="yellow" icon={<IconAlertTriangle aria-hidden />}>
         <Text fw={600}>{say("backup.keep")}</Text>
         {say("backup.keep.why")}
@@ -107,11 +104,11 @@ async function downloadBackup(name: string, passphrase: string): Promise<{ file:
   return { file, bytes: content.size };
 }
 
-function TitledList({ title, children }: { readonly title: string; readonly children: ReactNode }) {
+function TitledList({ title, items }: { readonly title: string; readonly items: readonly string[] }) {
   return (
     <div>
       <Text fw={600}>{title}</Text>
-      <List>{children}</List>
+      <SentenceList items={items} />
     </div>
   );
 }

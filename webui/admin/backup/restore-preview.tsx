@@ -1,6 +1,6 @@
 // Preview of an uploaded backup: its contents, and what would be lost by restoring it. The administrator
 // confirms the restore with a name and a password.
-import { List, Stack, Text } from "@mantine/core";
+import { Stack, Text } from "@mantine/core";
 import type { RestoreView } from "../../../daemon/features/backup/routes/restore.ts";
 import { formatBytes, formatMoney } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -11,18 +11,18 @@ import { Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx"
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { ErrorAlert } from "../../shared/states.tsx";
+import { SentenceList } from "../parts/sentence-list.tsx";
+
+interface Props {
+  readonly backup: RestoreView;
+  readonly restarts: (since: number) => void;
+}
 
 /**
  * Shows an uploaded backup that the box has checked, with the form that restores it. Restoring restarts the
  * box. When that restart begins, `restarts` is called with the time at which the box last started.
  */
-export function BackupPreview({
-  backup,
-  restarts,
-}: {
-  readonly backup: RestoreView;
-  readonly restarts: (since: number) => void;
-}) {
+export function BackupPreview({ backup, restarts }: Props) {
   const { say } = useWords();
   return (
     <Stack gap="sm">
@@ -77,49 +77,28 @@ function RestoreLosses({
 }) {
   const { say, money, date } = useWords();
   const since = lost.since === undefined ? "" : date(lost.since);
+  const sums = { n: lost.rows, since, paidIn: money(lost.paidIn), charged: money(lost.charged) };
+  const losses = [
+    lost.rows === 0 && say("restore.lost.nothing"),
+    lost.rows > 0 && say(lost.goesOn ? "restore.lost.rows" : "restore.lost.all", sums),
+    say("restore.lost.changes"),
+    documents.here > 0 &&
+      say(box.same ? "restore.lost.kept" : "restore.lost.documents", { n: documents.here }),
+    documents.missing > 0 && say("restore.lost.missing", { n: documents.missing }),
+    printing > 0 && say("restore.lost.printing", { n: printing }),
+    replaces !== undefined && say("restore.replaces", { name: replaces }),
+    awaited.length > 0 && say("restore.lost.awaited", { names: awaited.join(", ") }),
+    say("restore.lost.passwords"),
+    say("restore.lost.aside"),
+  ];
   return (
     <ErrorAlert role="alert" title={say("restore.lost")}>
-      <List size="sm" spacing={4}>
-        {lost.rows === 0 && <List.Item>{say("restore.lost.nothing")}</List.Item>}
-        {lost.rows > 0 && lost.goesOn && (
-          <List.Item>
-            {say("restore.lost.rows", {
-              n: lost.rows,
-              since,
-              paidIn: money(lost.paidIn),
-              charged: money(lost.charged),
-            })}
-          </List.Item>
-        )}
-        {lost.rows > 0 && !lost.goesOn && <List.Item>{say("restore.lost.all", { n: lost.rows })}</List.Item>}
-        <List.Item>{say("restore.lost.changes")}</List.Item>
-        {documents.here > 0 && (
-          <List.Item>
-            {say(box.same ? "restore.lost.kept" : "restore.lost.documents", { n: documents.here })}
-          </List.Item>
-        )}
-        {documents.missing > 0 && (
-          <List.Item>{say("restore.lost.missing", { n: documents.missing })}</List.Item>
-        )}
-        {printing > 0 && <List.Item>{say("restore.lost.printing", { n: printing })}</List.Item>}
-        {replaces !== undefined && <List.Item>{say("restore.replaces", { name: replaces })}</List.Item>}
-        {awaited.length > 0 && (
-          <List.Item>{say("restore.lost.awaited", { names: awaited.join(", ") })}</List.Item>
-        )}
-        <List.Item>{say("restore.lost.passwords")}</List.Item>
-        <List.Item>{say("restore.lost.aside")}</List.Item>
-      </List>
+      <SentenceList size="sm" spacing={4} items={losses} />
     </ErrorAlert>
   );
 }
 
-function RestoreConfirmation({
-  backup: { id, confirm },
-  restarts,
-}: {
-  readonly backup: RestoreView;
-  readonly restarts: (since: number) => void;
-}) {
+function RestoreConfirmation({ backup: { id, confirm }, restarts }: Props) {
   const { say } = useWords();
   const form = useFields({ name: "", password: "" });
   const { name, password } = form.values;

@@ -7,16 +7,15 @@ import type { SourceView } from "../../../daemon/features/directories/routes/sou
 import { googleDirectoryScopes } from "../../../daemon/words/cloud-permissions.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { TextField, verbatim } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { cloudPresetsQuery } from "./queries.ts";
 import { RegistrationSteps, SignInSteps } from "./source-cloud-steps.tsx";
 import { FieldMapping, SampleUsers, ScheduleFields, TrialButton } from "./source-directory.tsx";
-import { GroupNamesField } from "./source-fields.tsx";
 import { GoogleDelegation, GoogleKey, MicrosoftSecret } from "../parts/cloud-secrets.tsx";
+import { bindParts } from "../../shared/fields.ts";
+import { requiredText, type Secret } from "./source-fields.tsx";
 
 export type Cloud = NonNullable<SourceView["cloud"]>;
 
@@ -30,10 +29,8 @@ export function newCloud(preset: Cloud["preset"]): Cloud {
 interface CredentialProps<Options extends Cloud> {
   readonly cloud: Options;
   readonly change: (cloud: Cloud) => void;
-  /** The secret, or the text of the key file. */
-  readonly password: string;
-  readonly setPassword: (password: string) => void;
-  readonly hasPassword: boolean;
+
+  readonly password: Secret;
 }
 
 interface Props extends CredentialProps<Cloud> {
@@ -47,9 +44,10 @@ export function CloudFields({ source, domains, ...props }: Props) {
   const { data: presets } = useQuery(cloudPresetsQuery);
   const trial = useApiAction(
     "POST /api/v1/sources/trial",
-    { body: { cloud, ...omitUndefined({ source, password: password || undefined }) } },
+    { body: { cloud, ...omitUndefined({ source, password: password.value || undefined }) } },
     { refetch: false },
   );
+  const bind = bindParts(cloud, change);
   const isFilled =
     cloud.preset === "entra" ? cloud.tenant !== "" && cloud.clientId !== "" : cloud.administrator !== "";
   return (
@@ -62,62 +60,36 @@ export function CloudFields({ source, domains, ...props }: Props) {
         <GoogleCredentials {...props} cloud={cloud} />
       )}
       {(["only", "except"] as const).map((field) => (
-        <ChoiceInput
-          key={field}
-          field={field}
-          value={cloud[field]}
-          change={(list) => change({ ...cloud, [field]: list })}
-        />
+        <ChoiceInput key={field} field={field} {...bind(field)} />
       ))}
-      <TrialButton disabled={!isFilled} loading={trial.isPending} onClick={() => trial.mutate()} />
-      <ProblemNotice error={trial.error} />
+      <TrialButton action={trial} disabled={!isFilled} />
       {trial.data && <SampleUsers trial={trial.data} />}
-      <ScheduleFields schedule={cloud.schedule} change={(schedule) => change({ ...cloud, schedule })} />
+      <ScheduleFields {...bind("schedule")} />
       <AdvancedSection>
         <FieldMapping
-          values={{ ...presets?.find(({ name }) => name === cloud.preset)?.attributes, ...cloud.attributes }}
-          change={(field, value) => change({ ...cloud, attributes: { ...cloud.attributes, [field]: value } })}
+          options={cloud}
+          change={change}
+          usual={presets?.find(({ name }) => name === cloud.preset)?.attributes}
           suggestions={trial.data?.attributes ?? []}
           without={["id"]}
         />
-        <GroupNamesField
-          value={cloud.groupNames ?? ""}
-          change={(groupNames) => change({ ...cloud, groupNames })}
-        />
+
         {domains}
       </AdvancedSection>
     </>
   );
 }
 
-function EntraCredentials({
-  cloud,
-  change,
-  password,
-  setPassword,
-  hasPassword,
-}: CredentialProps<Extract<Cloud, { preset: "entra" }>>) {
+function EntraCredentials({ cloud, change, password }: CredentialProps<Extract<Cloud, { preset: "entra" }>>) {
   const { say } = useWords();
   const { secretEndsOn = "", ...undated } = cloud;
-  const idInput = (field: "tenant" | "clientId", label: string) => (
-    <TextField
-      label={label}
-      value={cloud[field]}
-      change={(text) => change({ ...cloud, [field]: text })}
-      maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.clientId")}
-      isVerbatim
-      required
-      withAsterisk={false}
-    />
-  );
+  const bind = bindParts(cloud, change, "cloud.");
   return (
     <>
-      {idInput("tenant", say("source.cloud.tenant"))}
-      {idInput("clientId", say("source.cloud.client"))}
+      <TextField label={say("source.cloud.tenant")} {...bind("tenant")} {...requiredText} />
+<TextField label={say("source.cloud.client")} {...bind("clientId")} {...requiredText} />
       <MicrosoftSecret
-        value={password}
-        change={setPassword}
-        isSaved={hasPassword}
+        {...password}
         endsOn={{
           value: secretEndsOn,
           change: (day) => change(day === "" ? undated : { ...cloud, secretEndsOn: day }),
@@ -131,8 +103,6 @@ function GoogleCredentials({
   cloud,
   change,
   password,
-  setPassword,
-  hasPassword,
 }: CredentialProps<Extract<Cloud, { preset: "google" }>>) {
   const { say } = useWords();
   return (
@@ -143,12 +113,8 @@ function GoogleCredentials({
         type="email"
         label={say("source.cloud.administrator")}
         description={say("source.cloud.administrator.hint")}
-        value={cloud.administrator}
-        change={(administrator) => change({ ...cloud, administrator })}
-        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "cloud.administrator")}
-        isVerbatim
-        required
-        withAsterisk={false}
+        {...bindParts(cloud, change, "cloud.")("administrator")}
+        {...requiredText}
       />
     </>
   );

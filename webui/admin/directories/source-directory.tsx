@@ -1,30 +1,25 @@
 // Form fields for an LDAP directory, with a test that previews ten real users as they would be imported.
-import { Alert, Autocomplete, Button, Group, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Alert, Autocomplete, Button, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconUsers } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import type { ReactNode } from "react";
+import type { ComponentProps, ReactNode } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { directoryPresets, freeTextFields } from "../../../daemon/words/person-fields.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { bindParts } from "../../shared/fields.ts";
-import { PasswordField, TextField, verbatim } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
+import { type Bound, PasswordField, TextField, verbatim } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { SelectField } from "../../shared/select-field.tsx";
-import { ErrorAlert, Hint, ProblemNotice } from "../../shared/states.tsx";
+import { ErrorAlert, Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { TextareaField } from "../parts/textarea-field.tsx";
 import { presetsQuery } from "./queries.ts";
-import { GroupNamesField } from "./source-fields.tsx";
-import {
-  ClientCertificateField,
-  type ClientKeyProps,
-  FallbacksField,
-  withTrustedServer,
-} from "./source-servers.tsx";
+import { ClientCertificateField, type ClientKeyProps, FallbacksField, withTrustedServer } from "./source-servers.tsx";
+import { ActionRow } from "../../shared/buttons.tsx";
+import { requiredText, type Secret } from "./source-fields.tsx";
 
 export type Directory = NonNullable<SourceView["directory"]>;
 type TrialResult = Answer<"POST /api/v1/sources/trial">;
@@ -57,9 +52,7 @@ export const newDirectory: Directory = {
 interface Props {
   readonly directory: Directory;
   readonly change: (directory: Directory) => void;
-  readonly password: string;
-  readonly setPassword: (password: string) => void;
-  readonly hasPassword: boolean;
+  readonly password: Secret;
   /** Name of the saved user source. Its stored password is used if the administrator types none. */
   readonly source: string | undefined;
   readonly domains: ReactNode;
@@ -70,21 +63,21 @@ export function DirectoryFields({
   directory,
   change,
   password,
-  setPassword,
-  hasPassword,
   source,
   domains,
   ...key
 }: Props & ClientKeyProps) {
-  const { address, base, schedule } = directory;
+  const { address, base } = directory;
   const trial = useApiAction(
     "POST /api/v1/sources/trial",
     (candidate: Directory) => ({
       body: {
         directory: candidate,
-        ...(password === "" ? {} : { password }),
-        ...(key.clientKey === "" ? {} : { clientKey: key.clientKey }),
-        ...omitUndefined({ source }),
+        ...omitUndefined({
+          source,
+          password: password.value || undefined,
+          clientKey: key.clientKey || undefined,
+        }),
       },
     }),
     { refetch: false },
@@ -96,22 +89,14 @@ export function DirectoryFields({
   };
   return (
     <>
-      <ConnectionFields
-        directory={directory}
-        change={change}
-        password={password}
-        setPassword={setPassword}
-        hasPassword={hasPassword}
-      />
+      <ConnectionFields directory={directory} change={change} password={password} />
       <ClientCertificateField directory={directory} change={change} {...key} />
       <TrialButton
+        action={{ ...trial, mutate: () => trial.mutate(directory) }}
         disabled={address === "" || base === ""}
-        loading={trial.isPending}
-        onClick={() => trial.mutate(directory)}
       />
-      <ProblemNotice error={trial.error} />
       {trial.data && <SampleUsers trial={trial.data} trust={trust} />}
-      <ScheduleFields schedule={schedule} change={(times) => change({ ...directory, schedule: times })} />
+      <ScheduleFields {...bindParts(directory, change)("schedule")} />
       <AdvancedSection>
         <AttributeMapping directory={directory} change={change} attributes={trial.data?.attributes ?? []} />
         {domains}
@@ -121,16 +106,10 @@ export function DirectoryFields({
 }
 
 /** Fields for the directory's address, bind account and search base. */
-function ConnectionFields({
-  directory,
-  change,
-  password,
-  setPassword,
-  hasPassword,
-}: Omit<Props, "source" | "domains">) {
+function ConnectionFields({ directory, change, password }: Omit<Props, "source" | "domains">) {
   const { say } = useWords();
   const { address, preset, account = "" } = directory;
-  const bind = bindParts(directory, change);
+  const bind = bindParts(directory, change, "directory.");
   return (
     <>
       <SelectField
@@ -148,39 +127,21 @@ function ConnectionFields({
           !address.includes("://") &&
           change({ ...directory, address: `ldaps://${address.trim()}` })
         }
-        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.address")}
-        isVerbatim
-        required
-        withAsterisk={false}
+        {...requiredText}
       />
       <FallbacksField directory={directory} change={change} />
       {[address, ...(directory.fallbacks ?? []).map((server) => server.address)].some((each) =>
         each.startsWith("ldap://"),
       ) && <SwitchField label={say("source.start-tls")} {...bind("startTls")} />}
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <TextField
-          label={say("source.account")}
-          value={account}
-          change={(account) => change({ ...directory, account })}
-          maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.account")}
-          isVerbatim
-        />
-        <PasswordField
-          label={say("source.password")}
-          placeholder={hasPassword ? say("source.password.kept") : ""}
-          value={password}
-          change={setPassword}
-          autoComplete="new-password"
-        />
+        <TextField label={say("source.account")} {...bind("account")} value={account} isVerbatim />
+        <PasswordField label={say("source.password")} placeholder={password.isSaved ? say("source.password.kept") : ""} value={password.value} change={password.change} autoComplete="new-password" />
       </SimpleGrid>
       <TextField
         label={say("source.base")}
         description={say("source.base.hint")}
         {...bind("base")}
-        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.base")}
-        isVerbatim
-        required
-        withAsterisk={false}
+        {...requiredText}
       />
     </>
   );
@@ -261,13 +222,7 @@ function SampleUser({ person }: { readonly person: TrialResult["people"][number]
 
 const intervalHours = [1, 2, 4, 6, 12];
 
-export function ScheduleFields({
-  schedule,
-  change,
-}: {
-  readonly schedule: Directory["schedule"];
-  readonly change: (schedule: Directory["schedule"]) => void;
-}) {
+export function ScheduleFields({ value: schedule, change }: Bound<Directory["schedule"]>) {
   const { say } = useWords();
   const { at, everyHours: every } = schedule;
 
@@ -292,50 +247,34 @@ export function ScheduleFields({
   );
 }
 
-interface AttributeMappingProps {
-  readonly directory: Directory;
-  readonly change: (directory: Directory) => void;
-  /** Attributes found on the sample users, offered as suggestions. */
-  readonly attributes: TrialResult["attributes"];
-}
-
-function AttributeMapping({ directory, change, attributes }: AttributeMappingProps) {
+function AttributeMapping({
+  directory,
+  change,
+  attributes,
+}: Pick<Props, "directory" | "change"> & Pick<TrialResult, "attributes">) {
   const { say } = useWords();
   const { data: knownPresets } = useQuery(presetsQuery);
   const preset = knownPresets?.find(({ name }) => name === directory.preset);
-  const setField = (field: "filter" | "groupNames" | "groupBase" | "authority", value: string): void => {
-    const { [field]: _before, ...rest } = directory;
-    change(value === "" ? rest : { ...rest, [field]: value });
-  };
+  const bind = bindOptionalTexts(directory, change);
   return (
     <>
       <TextField
         label={say("source.filter")}
+        {...bind("filter")}
         value={directory.filter ?? preset?.filter ?? ""}
-        change={(text) => setField("filter", text)}
-        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.filter")}
         isVerbatim
       />
-      <FieldMapping
-        values={{ ...preset?.attributes, ...directory.attributes }}
-        change={(field, value) =>
-          change({ ...directory, attributes: { ...directory.attributes, [field]: value } })
-        }
-        suggestions={attributes}
-      />
-      <GroupNamesField value={directory.groupNames ?? ""} change={(text) => setField("groupNames", text)} />
+      <FieldMapping options={directory} change={change} usual={preset?.attributes} suggestions={attributes} />
+
       <TextField
         label={say("source.group-base")}
         description={say("source.group-base.hint")}
-        value={directory.groupBase ?? ""}
-        change={(text) => setField("groupBase", text)}
-        maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.groupBase")}
+        {...bind("groupBase")}
         isVerbatim
       />
       <TextareaField
         label={say("source.authority")}
-        value={directory.authority ?? ""}
-        change={(text) => setField("authority", text)}
+        {...bind("authority")}
         autosize
         maxRows={6}
         {...verbatim}
@@ -344,17 +283,36 @@ function AttributeMapping({ directory, change, attributes }: AttributeMappingPro
   );
 }
 
-interface FieldMappingProps {
-  readonly values: Readonly<Partial<Record<string, string | undefined>>>;
-  readonly change: (field: string, value: string) => void;
+type OptionalText = "filter" | "groupNames" | "groupBase" | "authority";
+
+/** Binds texts that are left out of the options while they are empty. All sources have a directory's limits. */
+const bindOptionalTexts =
+  <Options extends Pick<Directory, OptionalText>>(options: Options, change: (options: Options) => void) =>
+  (name: OptionalText) => ({
+    value: options[name] ?? "",
+    change: (text: string) => change({ ...options, [name]: text || undefined }),
+    "data-path": `directory.${name}`,
+  });
+
+interface FieldMappingProps<Options> {
+  readonly options: Options;
+  readonly change: (options: Options) => void;
+  readonly usual: Readonly<Partial<Record<string, string | undefined>>> | undefined;
   readonly suggestions: TrialResult["attributes"];
   /** Fields that this kind of source does not let anybody map. */
   readonly without?: readonly string[];
 }
 
-/** Fields that say which attributes fill each field of a person. */
-export function FieldMapping({ values, change, suggestions, without = [] }: FieldMappingProps) {
+/** Fields that say which attributes fill each field of a person, and which groups are taken. */
+export function FieldMapping<Options extends Pick<Directory, "attributes" | "groupNames">>({
+  options,
+  change,
+  usual,
+  suggestions,
+  without = [],
+}: FieldMappingProps<Options>) {
   const { say } = useWords();
+  const values: typeof usual = { ...usual, ...options.attributes };
   return (
     <>
       <Text size="sm">{say("source.mapping.hint")}</Text>
@@ -366,28 +324,29 @@ export function FieldMapping({ values, change, suggestions, without = [] }: Fiel
               key={field}
               label={say(`source.field.${field}`)}
               value={values[field] ?? ""}
-              onChange={(value) => change(field, value)}
+              onChange={(value) =>
+                change({ ...options, attributes: { ...options.attributes, [field]: value } })
+              }
               data={suggestions.map(({ name }) => name)}
               limit={20}
               {...verbatim}
             />
           ))}
       </SimpleGrid>
+      <TextField
+        label={say("source.group-names")}
+        description={say("source.group-names.hint")}
+        {...bindOptionalTexts(options, change)("groupNames")}
+      />
     </>
   );
 }
 
-export function TrialButton(props: {
-  readonly disabled: boolean;
-  readonly loading: boolean;
-  readonly onClick: () => void;
-}) {
+export function TrialButton(props: ComponentProps<typeof ActionRow>) {
   const { say } = useWords();
   return (
-    <Group>
-      <Button variant="default" leftSection={<IconUsers size={18} aria-hidden />} {...props}>
-        {say("source.try")}
-      </Button>
-    </Group>
+    <ActionRow leftSection={<IconUsers size={18} aria-hidden />} {...props}>
+      {say("source.try")}
+    </ActionRow>
   );
 }

@@ -3,6 +3,7 @@ import { type Bound, TextField } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import { type NameAndTitle, TitledNameInput } from "../parts/name-input.tsx";
+import { bindParts } from "../../shared/fields.ts";
 
 export function DomainsField({ value, change }: Bound<string>) {
   const { say } = useWords();
@@ -25,24 +26,14 @@ export function SourceNameField({ value, change, isNew }: Bound<NameAndTitle> & 
   const { say } = useWords();
   if (isNew) return <TitledNameInput value={value} change={change} hint={say("source.name.hint")} />;
   return (
-    <TextField
-      label={say("place.title")}
-      value={value.title}
-      change={(title) => change({ ...value, title })}
-      maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "title")}
-      autoComplete="off"
-    />
+    <TextField label={say("place.title")} {...bindParts(value, change, "")("title")} autoComplete="off" />
   );
 }
 
-export function GroupNamesField(field: Bound<string>) {
-  const { say } = useWords();
-  return (
-    <TextField
-      label={say("source.group-names")}
-      description={say("source.group-names.hint")}
-      maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "directory.groupNames")}
-      {...field}
-    />
-  );
+/** A source's password, secret or key. Left empty, the one that the box keeps stays. */
+export interface Secret extends Bound<string> {
+  readonly isSaved: boolean;
 }
+
+
+export const requiredText = { isVerbatim: true, required: true, withAsterisk: false } as const;

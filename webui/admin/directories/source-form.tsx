@@ -2,7 +2,7 @@
 // the connection, the mapping of the source's data to users, and the sync schedule.
 import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { SwitchField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
+import { splitList, useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
@@ -84,19 +84,16 @@ function DirectoryForm({ kind, source, done }: Props & { readonly kind: Exclude<
         ...(isScim ? { scim } : cloud ? { cloud } : { directory }),
         paused,
         version,
-        domains: splitDomains(domains),
-        ...(password === "" ? {} : { password }),
-        ...(clientKey === "" ? {} : { clientKey }),
+        domains: splitList(domains),
+        ...omitUndefined({ password: password || undefined, clientKey: clientKey || undefined }),
       },
     }),
     () => done(source ? undefined : naming.name),
   );
   const nameField = <SourceNameField {...form.bind("naming")} isNew={!source} />;
   const shared = {
-    password,
-    setPassword: form.set("password"),
+    password: { ...form.bind("password"), isSaved: source?.password ?? false },
     source: source?.name,
-    hasPassword: source?.password ?? false,
     domains: <DomainsField {...form.bind("domains")} />,
   };
   return (
@@ -143,8 +140,6 @@ function DirectoryForm({ kind, source, done }: Props & { readonly kind: Exclude<
     </VersionedForm>
   );
 }
-
-const splitDomains = (typed: string): string[] => typed.split(/[\s,;]+/).filter((each) => each !== "");
 
 /** Lists what is shown of both sides when somebody else has changed the source meanwhile. */
 function listConflictFields(

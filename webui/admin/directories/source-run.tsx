@@ -12,7 +12,7 @@ import { collatorOf } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
-import { UnusedInput } from "../parts/list-preview.tsx";
+import { RowProblems, UnusedInput } from "../parts/list-preview.tsx";
 
 /**
  * Returns the status colour for a user source, such as a directory, from its last sync and whether it is
@@ -103,7 +103,7 @@ function PreviewSpinner() {
 /** Shows what a sync would change, without applying it. */
 function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
   const { say } = useWords();
-  const { problem, added, changed, left, refused } = preview;
+  const { problem, refused } = preview;
   if (problem)
     return (
       <ErrorAlert>
@@ -111,18 +111,14 @@ function SyncPreview({ preview }: { readonly preview: SourcePreview }) {
         <SettingLink after={`source.problem.${problem.code}`} />
       </ErrorAlert>
     );
-  const parts = [
-    { n: added.n, sentence: say("source.preview.added", { n: added.n }), names: added.names },
-    { n: changed.n, sentence: say("source.preview.changed", { n: changed.n }), names: changed.names },
-    { n: left.n, sentence: say("source.preview.left", { n: left.n }), names: left.names },
-  ].filter(({ n }) => n > 0);
+  const parts = (["added", "changed", "left"] as const).filter((part) => preview[part].n > 0);
   return (
     <Stack gap="xs" role="status">
       {parts.length === 0 && <Text>{say("source.preview.nothing")}</Text>}
-      {parts.map(({ n, sentence, names }) => (
-        <div key={sentence}>
-          <Text fw={550}>{sentence}</Text>
-          <NameList names={names} n={n} />
+      {parts.map((part) => (
+        <div key={part}>
+          <Text fw={550}>{say(`source.preview.${part}`, { n: preview[part].n })}</Text>
+          <NameList {...preview[part]} />
         </div>
       ))}
       <UnusedInput unused={preview.unused} />
@@ -199,19 +195,5 @@ function LastRunRejections({ source: { name, run } }: { readonly source: SourceV
 export function RejectedUsers({ refused }: { readonly refused: SourcePreview["refused"] }) {
   const { say } = useWords();
   if (refused.length === 0) return null;
-  return (
-    <Alert
-      color="yellow"
-      title={say("source.refused", { n: refused.length })}
-      styles={{ title: { color: "var(--mantine-color-text)" } }}
-    >
-      <Stack gap={4} mah={200} style={{ overflowY: "auto" }}>
-        {refused.map(({ row, why }) => (
-          <Text key={`${row} ${why}`} size="sm" style={{ overflowWrap: "anywhere" }}>
-            <b>{row}</b> · {why}
-          </Text>
-        ))}
-      </Stack>
-    </Alert>
-  );
+  return <RowProblems title={say("source.refused", { n: refused.length })} rows={refused} />;
 }

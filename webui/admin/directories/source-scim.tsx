@@ -5,14 +5,13 @@ import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
+import { ActionButton, ActionRow } from "../../shared/buttons.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { scimAttributesQuery } from "./queries.ts";
 import { FieldMapping, SampleUsers } from "./source-directory.tsx";
-import { GroupNamesField } from "./source-fields.tsx";
 import { Steps } from "./steps.tsx";
 
 export type Scim = NonNullable<SourceView["scim"]>;
@@ -48,12 +47,9 @@ export function ScimFields({ source, scim, change, children }: Props) {
           isOpen={client === "entra" && !source.run}
         />
       ))}
-      <Group>
-        <ActionButton action={sample} leftSection={<IconUsers size={18} aria-hidden />}>
-          {say("source.scim.sample")}
-        </ActionButton>
-      </Group>
-      <ProblemNotice error={sample.error} />
+      <ActionRow action={sample} leftSection={<IconUsers size={18} aria-hidden />}>
+        {say("source.scim.sample")}
+      </ActionRow>
       {sample.data &&
         (people.length > 0 ? (
           <SampleUsers trial={sample.data} />
@@ -63,15 +59,13 @@ export function ScimFields({ source, scim, change, children }: Props) {
       {unused.length > 0 && <Text size="sm">{say("source.scim.unused", { names: unused.join(", ") })}</Text>}
       <AdvancedSection>
         <FieldMapping
-          values={{ ...usual, ...scim.attributes }}
-          change={(field, value) => change({ ...scim, attributes: { ...scim.attributes, [field]: value } })}
+          options={scim}
+          change={change}
+          usual={usual}
           suggestions={attributes}
           without={["id"]}
         />
-        <GroupNamesField
-          value={scim.groupNames ?? ""}
-          change={(groupNames) => change({ ...scim, groupNames })}
-        />
+
         {children}
       </AdvancedSection>
     </>

@@ -6,6 +6,7 @@ import { TextField } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import { UploadButton } from "../parts/file-inputs.tsx";
+import { splitList } from "../../shared/fields.ts";
 
 type Directory = NonNullable<SourceView["directory"]>;
 
@@ -21,9 +22,7 @@ export function FallbacksField({ directory, change }: Props) {
   const scheme = directory.address.startsWith("ldap://") ? "ldap://" : "ldaps://";
   const type = (typed: string): void => {
     setText(typed);
-    const fallbacks = typed
-      .split(/[\s,;]+/)
-      .filter((word) => word !== "")
+    const fallbacks = splitList(typed)
       .map((word) => (word.includes("://") ? word : scheme + word))
       .map((address) => before.find((server) => server.address === address) ?? { address });
     change(fallbacks.length > 0 ? { ...rest, fallbacks } : rest);

@@ -1,6 +1,7 @@
 // A list of where to click at another service, which can be folded away.
-import { List, Stack, Text } from "@mantine/core";
+import { Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
+import { SentenceList } from "../parts/sentence-list.tsx";
 
 interface StepsProps {
   readonly title: string;
@@ -16,11 +17,7 @@ export function Steps({ title, steps, isOpen, children }: StepsProps) {
         {title}
       </Text>
       <Stack gap="xs" mt="xs">
-        <List type="ordered" size="sm" spacing={4} pr="md">
-          {steps.map((step) => (
-            <List.Item key={step}>{step}</List.Item>
-          ))}
-        </List>
+        <SentenceList type="ordered" size="sm" spacing={4} pr="md" items={steps} />
         {children}
       </Stack>
     </details>

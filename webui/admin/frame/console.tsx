@@ -1,9 +1,8 @@
 // The admin console: its frame, and the router that opens the pages which the operator may see.
-import { Anchor, Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
+import { Anchor, Button, Group, Text } from "@mantine/core";
 import { Route, Switch, useLocation } from "wouter";
 import { HelpLink } from "../../shared/help.tsx";
 import { lazySection } from "../../shared/lazy-section.tsx";
-import { Logo } from "../../shared/logo.tsx";
 import { ProofDialog } from "../../shared/reauthentication-dialog.tsx";
 import { useSession, useSignOut } from "../../shared/session.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -17,6 +16,7 @@ import { NoSuchPage } from "./no-such-page.tsx";
 import { RefusalLink } from "../parts/setting-link.tsx";
 import { RefusalLinkContext } from "../../shared/states.tsx";
 import { PageTop } from "./page-top.tsx";
+import { LonePage } from "../parts/lone-page.tsx";
 
 const NeedsSecondFactor = lazySection(() =>
   import("../sign-in/needs-second-factor.tsx").then((file) => file.SecondFactorRequiredPage),
@@ -62,28 +62,18 @@ function NoAccessNotice() {
   const { name, needsNewPassword } = useSession();
   const signOut = useSignOut();
   return (
-    <Center mih="100dvh" p="md" component="main">
-      <Card bg="var(--quoin-card)" shadow="sm" p="lg" maw={440}>
-        <Stack>
-          <Group c="teal">
-            <Logo size={36} />
-          </Group>
-          <Title order={1} size="h3">
-            {say("admin.not-yours", { name })}
-          </Title>
-          <Text>{say(needsNewPassword ? "roles.needs-new-password" : "admin.not-yours.hint")}</Text>
-          <Group>
-            {/* The portal is a separate app, so use a plain link instead of the router. */}
-            <Button component="a" href="/">
-              {say("admin.not-yours.portal")}
-            </Button>
-            <Anchor component="button" onClick={() => void signOut()}>
-              {say("admin.not-yours.other")}
-            </Anchor>
-            <HelpLink place="roles#administrators" />
-          </Group>
-        </Stack>
-      </Card>
-    </Center>
+    <LonePage title={say("admin.not-yours", { name })}>
+      <Text>{say(needsNewPassword ? "roles.needs-new-password" : "admin.not-yours.hint")}</Text>
+      <Group>
+        {/* The portal is a separate app, so use a plain link instead of the router. */}
+        <Button component="a" href="/">
+          {say("admin.not-yours.portal")}
+        </Button>
+        <Anchor component="button" onClick={() => void signOut()}>
+          {say("admin.not-yours.other")}
+        </Anchor>
+        <HelpLink place="roles#administrators" />
+      </Group>
+    </LonePage>
   );
 }

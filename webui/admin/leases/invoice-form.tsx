@@ -1,37 +1,23 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Fieldset, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import type {
-  InvoiceCheckView,
-  InvoiceDraft,
-  LeaseView,
-  TypedCounter,
-} from "../../../daemon/features/leases/routes.ts";
-import {
-  formatClickPrice,
-  readClickPrice,
-  readClicks,
-  readSignedClicks,
-} from "../../../daemon/words/clicks.ts";
-import { formatAmount, readAmount } from "../../../daemon/words/format.ts";
+import type { InvoiceCheckView, InvoiceDraft, LeaseView, TypedCounter } from "../../../daemon/features/leases/routes.ts";
+import { readClicks, readSignedClicks } from "../../../daemon/words/clicks.ts";
+import { readAmount } from "../../../daemon/words/format.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { NativeSelectField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { type Language, useWords } from "../../shared/words.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { UnusedInput } from "../parts/list-preview.tsx";
+import { mapperOf, invoicePrices as prices, ruleOf } from "./typed-figures.ts";
 
 const figureNames = ["oldIndex", "newIndex", "clicks", "charged"] as const;
 type FigureName = (typeof figureNames)[number];
 
-const mapFigures = <Value,>(convert: (name: FigureName) => Value): Record<FigureName, Value> => ({
-  oldIndex: convert("oldIndex"),
-  newIndex: convert("newIndex"),
-  clicks: convert("clicks"),
-  charged: convert("charged"),
-});
+const mapFigures = mapperOf(figureNames);
 
 const kinds = ["reading", "estimate", "advance", "credit"] as const;
 
@@ -42,30 +28,7 @@ const toTexts = (counter: TypedCounter = {}) => mapFigures((name) => String(coun
 const toCounter = (texts: Record<FigureName, string>) =>
   omitUndefined(mapFigures((name) => readFigure(name, texts[name])));
 
-const prices = {
-  blackPerThousand: {
-    label: "lease.price.black",
-    read: readClickPrice,
-    format: formatClickPrice,
-    example: 38_500,
-  },
-  colorPerThousand: {
-    label: "lease.price.color",
-    read: readClickPrice,
-    format: formatClickPrice,
-    example: 385_000,
-  },
-  rent: { label: "lease.rent", read: readAmount, format: formatAmount, example: 4_500_000 },
-  refund: { label: "lease.invoice.refund", read: readAmount, format: formatAmount, example: 130_900 },
-} as const;
-type PriceName = keyof typeof prices;
-
-const mapPrices = <Value,>(convert: (name: PriceName) => Value): Record<PriceName, Value> => ({
-  blackPerThousand: convert("blackPerThousand"),
-  colorPerThousand: convert("colorPerThousand"),
-  rent: convert("rent"),
-  refund: convert("refund"),
-});
+const mapPrices = mapperOf(["blackPerThousand", "colorPerThousand", "rent", "refund"]);
 
 function toValues(language: Language, invoice: InvoiceDraft["invoice"]) {
   const { number = "", from = "", to = "", rentFrom = "", rentTo = "", black, color } = invoice;
@@ -107,19 +70,15 @@ export function InvoiceForm({
   readonly kept: readonly InvoiceCheckView["invoice"][];
   readonly done: (id: string) => void;
 }) {
-  const { say, count, language } = useWords();
+  const words = useWords();
+  const { say, count, language } = words;
   const rules = mapFigures(
     (name) => (text: string) =>
       text.trim() === "" || readFigure(name, text) !== undefined
         ? null
         : say("lease.wrong", { example: 4_210 }),
   );
-  const priceRules = mapPrices((name) => (text: string) => {
-    const { read, format, example } = prices[name];
-    return text.trim() === "" || read(text) !== undefined
-      ? null
-      : say("lease.wrong", { example: format(language, example) });
-  });
+  const priceRules = mapPrices((name) => ruleOf(words, prices[name]));
   const form = useFields(toValues(language, {}), { validate: { black: rules, color: rules, ...priceRules } });
   const read = useAction(
     (file: Blob) => uploadList("POST /api/v1/leases/{printer}/invoices/preview", file, {}, { printer }),
@@ -156,11 +115,11 @@ export function InvoiceForm({
         <TextField type="date" label={say("lease.invoice.to")} required {...form.bind("to")} />
       </SimpleGrid>
       {isEntered && <Alert color="yellow">{say("lease.invoice.entered")}</Alert>}
-      <Text fz={13} c="dimmed">
+      <Hint>
         {values.kind === "credit"
           ? say("lease.invoice.credit.hint")
           : `${say("lease.invoice.days.hint")} ${say("lease.invoice.clicks.hint")}`}
-      </Text>
+      </Hint>
       {(["black", "color"] as const).map((kind) => {
         const { oldIndex = Number.NaN, newIndex = Number.NaN } = toCounter(form.values[kind]);
         const difference = newIndex >= oldIndex ? count(newIndex - oldIndex) : "";

@@ -2,16 +2,12 @@
 import { Text } from "@mantine/core";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
-import {
-  describeAccount,
-  describeCost,
-  describeForecast,
-  tabulateAccount,
-} from "../../../daemon/words/leases.ts";
+import { describeAccount, describeCost, describeForecast, tabulateAccount } from "../../../daemon/words/leases.ts";
 import { Bar } from "../../shared/bar.tsx";
-import { StatusBadge } from "../../shared/states.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./leases.module.css";
+import { FigureTable } from "../parts/figure-table.tsx";
 
 interface Props {
   readonly lease: LeaseView;
@@ -40,32 +36,8 @@ export function RunningAccount({ account }: Required<Pick<LeaseView, "account">>
   return (
     <>
       <Text fw={600}>{claim}</Text>
-      <table className={`${classes.figures} ${classes.account}`}>
-        <thead>
-          <tr>
-            {head.map((name) => (
-              <th key={name} scope="col">
-                {name}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(([name, ...cells]) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              {head.slice(1).map((column, place) => (
-                <td key={column}>{cells[place]}</td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      {missing.length > 0 && (
-        <Text fz={13} c="dimmed">
-          {missing.join(" ")}
-        </Text>
-      )}
+      <FigureTable head={head} rows={rows} className={classes.account} />
+      {missing.length > 0 && <Hint>{missing.join(" ")}</Hint>}
     </>
   );
 }
@@ -81,43 +53,30 @@ export function IncludedPages({ lease: { use, kinds, terms } }: Props) {
   const { say, count, language, currency } = useWords();
   if (!use) return null;
   const { used, forecast } = use;
+  const head = [
+    say("lease.use", { day: formatIsoDay(language, use.since) }),
+    say("lease.use.used"),
+    say("lease.use.included"),
+    say("lease.use.forecast"),
+  ];
+  const rows = kinds.map((kind) => {
+    const included = terms[`${kind}Included`];
+    const isRunningOut = included > 0 && (forecast ?? used)[kind] > included;
+    const expected = forecast ? count(forecast[kind]) : "–";
+    return [
+      say(`lease.kind.${kind}`),
+      <div key={kind} className={included > 0 ? classes.used : undefined}>
+        {included > 0 && <Bar value={used[kind]} of={included} isRunningOut={isRunningOut} />}
+        {count(used[kind])}
+      </div>,
+      included > 0 ? count(included) : "–",
+      isRunningOut ? <StatusBadge key="forecast" tone="waiting">{expected}</StatusBadge> : expected,
+    ];
+  });
   return (
     <>
-      <table className={classes.figures}>
-        <thead>
-          <tr>
-            <th scope="col">{say("lease.use", { day: formatIsoDay(language, use.since) })}</th>
-            <th scope="col">{say("lease.use.used")}</th>
-            <th scope="col">{say("lease.use.included")}</th>
-            <th scope="col">{say("lease.use.forecast")}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {kinds.map((kind) => {
-            const included = terms[`${kind}Included`];
-            const isRunningOut = included > 0 && (forecast ?? used)[kind] > included;
-            const expected = forecast ? count(forecast[kind]) : "–";
-            return (
-              <tr key={kind}>
-                <th scope="row">{say(`lease.kind.${kind}`)}</th>
-                <td>
-                  <div className={included > 0 ? classes.used : undefined}>
-                    {included > 0 && <Bar value={used[kind]} of={included} isRunningOut={isRunningOut} />}
-                    {count(used[kind])}
-                  </div>
-                </td>
-                <td>{included > 0 ? count(included) : "–"}</td>
-                <td>{isRunningOut ? <StatusBadge tone="waiting">{expected}</StatusBadge> : expected}</td>
-              </tr>
-            );
-          })}
-        </tbody>
-      </table>
-      {forecast && (
-        <Text fz={13} c="dimmed">
-          {describeForecast(language, currency, forecast.extra, use.to)}
-        </Text>
-      )}
+      <FigureTable head={head} rows={rows} />
+      {forecast && <Hint>{describeForecast(language, currency, forecast.extra, use.to)}</Hint>}
     </>
   );
 }
@@ -129,30 +88,22 @@ function PageCosts({ lease: { cost, kinds, prices } }: Props) {
   return (
     <>
       {perPage && (
-        <table className={classes.figures}>
-          <thead>
-            <tr>
-              <th scope="col">{say("lease.cost.page")}</th>
-              <th scope="col">{say("lease.cost")}</th>
-              {overYear && <th scope="col">{say("lease.cost.year")}</th>}
-              <th scope="col">{say("lease.charge")}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {kinds.map((kind) => (
-              <tr key={kind}>
-                <th scope="row">{say(`lease.kind.${kind}`)}</th>
-                <td>{money(perPage[kind])}</td>
-                {overYear && <td>{money(overYear[kind])}</td>}
-                <td>{prices ? money(prices[kind]) : "–"}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <FigureTable
+          head={[
+            say("lease.cost.page"),
+            say("lease.cost"),
+            overYear && say("lease.cost.year"),
+            say("lease.charge"),
+          ]}
+          rows={kinds.map((kind) => [
+            say(`lease.kind.${kind}`),
+            money(perPage[kind]),
+            overYear && money(overYear[kind]),
+            prices ? money(prices[kind]) : "–",
+          ])}
+        />
       )}
-      <Text fz={13} c="dimmed">
-        {describeCost(language, currency, cost).join(" ")}
-      </Text>
+      <Hint>{describeCost(language, currency, cost).join(" ")}</Hint>
     </>
   );
 }

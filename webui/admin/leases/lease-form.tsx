@@ -4,14 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useSearchParams } from "wouter";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
-import { formatClickPrice, readClickPrice, readClicks } from "../../../daemon/words/clicks.ts";
-import {
-  formatAmount,
-  formatCount,
-  formatPercent,
-  readAmount,
-  readPercent,
-} from "../../../daemon/words/format.ts";
+import { readClicks } from "../../../daemon/words/clicks.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
@@ -24,27 +17,10 @@ import { copiersQuery } from "../copiers/queries.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { useIsInReach } from "../parts/permissions.tsx";
+import { figures, mapperOf, ruleOf } from "./typed-figures.ts";
 
 type Terms = LeaseView["terms"];
 
-const count = { read: readClicks, format: formatCount };
-const amount = { read: readAmount, format: formatAmount, isMoney: true };
-const clickPrice = { read: readClickPrice, format: formatClickPrice, isMoney: true };
-/** The terms that are numbers. An empty field is 0. */
-const figures = {
-  noticeMonths: { label: "lease.notice", ...count, example: 3 },
-  rent: { label: "lease.rent", ...amount, example: 4_500_000 },
-  blackIncluded: { label: "lease.included.black", ...count, example: 150_000 },
-  colorIncluded: { label: "lease.included.color", ...count, example: 9_000 },
-  blackMinimum: { label: "lease.minimum.black", ...count, example: 30_000 },
-  colorMinimum: { label: "lease.minimum.color", ...count, example: 2_000 },
-  blackPerThousand: { label: "lease.price.black", ...clickPrice, example: 38_500 },
-  colorPerThousand: { label: "lease.price.color", ...clickPrice, example: 385_000 },
-  trueUpMonths: { label: "lease.true-up", ...count, example: 12 },
-  readingDays: { label: "lease.reading-days", ...count, example: 5 },
-  ream: { label: "lease.ream", ...amount, example: 42_000 },
-  vat: { label: "lease.vat", read: readPercent, format: formatPercent, example: 200 },
-} as const;
 type Figure = keyof typeof figures;
 type Price = "rent" | "blackPerThousand" | "colorPerThousand";
 
@@ -54,17 +30,8 @@ interface Draft extends Omit<Terms, Figure | "earlierPrices" | "pool">, Record<F
   earlierPrices: (Record<Price | "until", string> & Pick<Terms, "rentPeriod">)[];
 }
 
-const mapPrices = <Value,>(convert: (name: Price) => Value): Record<Price, Value> => ({
-  rent: convert("rent"),
-  blackPerThousand: convert("blackPerThousand"),
-  colorPerThousand: convert("colorPerThousand"),
-});
-
-const mapFigures = <Value,>(convert: (name: Figure) => Value) =>
-  Object.fromEntries((Object.keys(figures) as Figure[]).map((name) => [name, convert(name)])) as Record<
-    Figure,
-    Value
-  >;
+const mapPrices = mapperOf<Price>(["rent", "blackPerThousand", "colorPerThousand"]);
+const mapFigures = mapperOf(Object.keys(figures) as Figure[]);
 
 const blankTerms: Terms = {
   ...mapFigures(() => 0),
@@ -162,14 +129,10 @@ interface Props {
 }
 
 export function LeaseForm({ printer, lease, done, children }: Props) {
-  const { say, language } = useWords();
+  const words = useWords();
+  const { say, language } = words;
   const stored = toDraft(language, lease?.terms);
-  const rules = mapFigures((name) => (text: string) => {
-    const { read, format, example } = figures[name];
-    return text.trim() === "" || read(text) !== undefined
-      ? null
-      : say("lease.wrong", { example: format(language, example) });
-  });
+  const rules = mapFigures((name) => ruleOf(words, figures[name]));
   const form = useFields<Draft>(stored, {
     validate: {
       ...rules,

@@ -9,7 +9,7 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -152,7 +152,7 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
     <Card withBorder padding="md">
       <Stack gap={6}>
         <Group justify="space-between" gap={6}>
-          <Text fz={13} c="dimmed">
+          <Hint>
             {[
               invoice.number,
               describeDays(language, invoice),
@@ -160,7 +160,7 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
             ]
               .filter(Boolean)
               .join(" · ")}
-          </Text>
+          </Hint>
           <StatusBadge tone={verdictTones[verdict]}>{title}</StatusBadge>
         </Group>
         {[...counters, ...prices].map((each) => (
@@ -172,11 +172,7 @@ function CheckedInvoice({ printer, check }: { readonly printer: string; readonly
             {each.sentence}
           </Text>
         ))}
-        {notes.length > 0 && (
-          <Text fz={13} c="dimmed" style={{ whiteSpace: "pre-line" }}>
-            {notes.join("\n")}
-          </Text>
-        )}
+        {notes.length > 0 && <Hint style={{ whiteSpace: "pre-line" }}>{notes.join("\n")}</Hint>}
         {advice.length > 0 && <Text fz={13}>{advice.join(" ")}</Text>}
         <Group gap="xs" mt={4}>
           {!isCredit && <ActionButton action={download}>{say("lease.invoice.pdf")}</ActionButton>}

@@ -49,17 +49,15 @@ export function LeasesPage() {
 const roundToCents = (amount: number | undefined): number | undefined =>
   amount && Math.round(amount / 100) * 100;
 
-function buildColumns({ say, money, language, currency }: Words): Column<LeaseView>[] {
+function buildColumns({ say, language, currency }: Words): Column<LeaseView>[] {
   const amount = (
     key: `${"cost" | "charge"}.${"black" | "color" | "total"}`,
     pick: (lease: LeaseView) => number | undefined,
   ): Column<LeaseView> => ({
     key,
     head: say(`lease.${key}`),
-    figures: true,
-    text: (lease) => (pick(lease) === undefined ? "" : money(pick(lease) ?? 0)),
+    amount: pick,
     sort: (lease) => pick(lease) ?? -1,
-    cell: (lease) => (pick(lease) === undefined ? "" : (pick(lease) ?? 0) / 10_000),
   });
   return [
     {

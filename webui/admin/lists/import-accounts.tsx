@@ -1,11 +1,10 @@
 // Imports another product's shared accounts as departments or activities, with a preview of the columns and
 // an undo.
-import { Group, Stack, Text } from "@mantine/core";
+import { Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { AccountFieldName, AccountsPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
 import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -13,6 +12,7 @@ import { quotaSpans } from "../who-may-what/quotas.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { CreditSums } from "./credit-sums.tsx";
+import { ActionRow } from "../../shared/buttons.tsx";
 
 const fields = [
   "name",
@@ -115,12 +115,9 @@ function ImportSummary({
       </Text>
       <UnusedInput unused={preview.unused} />
       <RefusedRows rows={refused} />
-      <ProblemNotice error={bringIn.error} />
-      <Group>
-        <ActionButton action={bringIn} variant="filled" disabled={hasNoChanges}>
-          {say("import.accounts.go", { n: added + changed + preview.unchanged })}
-        </ActionButton>
-      </Group>
+      <ActionRow action={bringIn} variant="filled" disabled={hasNoChanges}>
+        {say("import.accounts.go", { n: added + changed + preview.unchanged })}
+      </ActionRow>
     </>
   );
 }

@@ -49,16 +49,12 @@ export function ListedPeople(props: ReadingProps) {
         <details>
           <summary>{`${say("import.made")} (${count(added)})`}</summary>
           <Stack {...scrolling} mah={170} tabIndex={0} component="section" aria-label={say("import.made")}>
-            <Table verticalSpacing={4} horizontalSpacing={4}>
-              <Table.Tbody>
-                {made.map((person) => (
-                  <Table.Tr key={person.row}>
-                    <Table.Td>{describePerson(person)}</Table.Td>
-                    <Table.Td style={{ overflowWrap: "anywhere" }}>{person.login}</Table.Td>
-                  </Table.Tr>
-                ))}
-              </Table.Tbody>
-            </Table>
+            <Table
+              verticalSpacing={4}
+              horizontalSpacing={4}
+              style={{ overflowWrap: "anywhere" }}
+              data={{ body: made.map((person) => [describePerson(person), person.login]) }}
+            />
           </Stack>
         </details>
       )}

@@ -1,6 +1,6 @@
 // Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
 // undo.
-import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Table, Text, TextInput } from "@mantine/core";
+import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
 import { useState } from "react";
 import type { SchoolYearPreview } from "../../../daemon/features/lists/routes/school-year.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
@@ -23,6 +23,7 @@ import { CreditSums } from "./credit-sums.tsx";
 import { ListedPeople } from "./listed-people.tsx";
 import { type CreditChoice, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
 import { Allowed } from "../parts/permissions.tsx";
+import { FigureTable } from "../parts/figure-table.tsx";
 
 interface SchoolYearOptions {
   readonly group: string;
@@ -257,26 +258,12 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
 function TotalsTable({ before, after }: Pick<SchoolYearPreview, "before" | "after">) {
   const { say, money, count } = useWords();
   return (
-    <Table>
-      <Table.Thead>
-        <Table.Tr>
-          <Table.Td />
-          <Table.Th ta="right">{say("year.before")}</Table.Th>
-          <Table.Th ta="right">{say("year.after")}</Table.Th>
-        </Table.Tr>
-      </Table.Thead>
-      <Table.Tbody className="figures">
-        <Table.Tr>
-          <Table.Th>{say("year.people")}</Table.Th>
-          <Table.Td ta="right">{count(before.people)}</Table.Td>
-          <Table.Td ta="right">{count(after.people)}</Table.Td>
-        </Table.Tr>
-        <Table.Tr>
-          <Table.Th>{say("year.credit")}</Table.Th>
-          <Table.Td ta="right">{money(before.credit)}</Table.Td>
-          <Table.Td ta="right">{money(after.credit)}</Table.Td>
-        </Table.Tr>
-      </Table.Tbody>
-    </Table>
+    <FigureTable
+      head={["", say("year.before"), say("year.after")]}
+      rows={[
+        [say("year.people"), count(before.people), count(after.people)],
+        [say("year.credit"), money(before.credit), money(after.credit)],
+      ]}
+    />
   );
 }

@@ -1,12 +1,12 @@
 // Page that confirms the box's new network address. A browser that loads it at that address proves that the
 // address works, so the change is kept. No session exists at the new address yet, so a token in the URL
 // fragment authorises the confirmation.
-import { Button, Card, Center, Group, Stack, Text, Title } from "@mantine/core";
+import { Button, Group, Text } from "@mantine/core";
 import { useEffect } from "react";
 import { useApiAction } from "../../shared/actions.ts";
-import { Logo } from "../../shared/logo.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { LonePage } from "../parts/lone-page.tsx";
 
 export function AddressConfirmation() {
   const { say } = useWords();
@@ -17,27 +17,17 @@ export function AddressConfirmation() {
   );
   useEffect(() => mutate(), [mutate]);
   return (
-    <Center mih="100dvh" p="md" component="main">
-      <Card bg="var(--quoin-card)" shadow="sm" p="lg" maw={440} w="100%">
-        <Stack>
-          <Group c="teal">
-            <Logo size={36} />
-          </Group>
-          <Title order={1} size="h3">
-            {say("network.moved.title")}
-          </Title>
-          {isPending && <Text role="status">{say("network.confirming")}</Text>}
-          {data && <Text role="status">{say("network.confirmed")}</Text>}
-          <ProblemNotice error={error} />
-          {!isPending && (
-            <Group>
-              <Button component="a" href="/admin">
-                {say("network.next")}
-              </Button>
-            </Group>
-          )}
-        </Stack>
-      </Card>
-    </Center>
+    <LonePage title={say("network.moved.title")}>
+      {isPending && <Text role="status">{say("network.confirming")}</Text>}
+      {data && <Text role="status">{say("network.confirmed")}</Text>}
+      <ProblemNotice error={error} />
+      {!isPending && (
+        <Group>
+          <Button component="a" href="/admin">
+            {say("network.next")}
+          </Button>
+        </Group>
+      )}
+    </LonePage>
   );
 }

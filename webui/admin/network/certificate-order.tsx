@@ -5,7 +5,7 @@ import type { CertificateView } from "../../../daemon/features/network/routes/ce
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CheckboxField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
+import { splitList, useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -134,7 +134,7 @@ function buildOrderBody({
   return {
     directory,
     email,
-    names: names.split(/[\s,;]+/).filter((name) => name !== ""),
+    names: splitList(names),
     agreed: true as const,
     ...(Object.fromEntries(filledFields) as Partial<typeof rest>),
   };

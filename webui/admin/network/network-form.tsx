@@ -1,27 +1,14 @@
 // Form for an appliance's network: DHCP or a fixed address, name servers and time servers. A new
 // address is rolled back unless it is confirmed from that address.
-import {
-  Alert,
-  Anchor,
-  Button,
-  NumberInput,
-  SegmentedControl,
-  SimpleGrid,
-  Stack,
-  Text,
-  TextInput,
-  type TextInputProps,
-} from "@mantine/core";
+import { Alert, Anchor, Button, NumberInput, SegmentedControl, SimpleGrid, Stack, Text, TextInput, type TextInputProps } from "@mantine/core";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { type Fields, useFields } from "../../shared/fields.ts";
+import { type Fields, splitList, useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, verbatim } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import { useHostCheck } from "../parts/uncovered-hosts.tsx";
-
-const splitList = (typed: string): string[] => typed.split(/[\s,;]+/).filter((each) => each !== "");
 
 interface NetworkValues {
   readonly isFixed: boolean;

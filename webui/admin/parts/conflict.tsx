@@ -80,28 +80,14 @@ export function ProblemOrConflict({ error, fields, keep, take }: Props) {
         <Text fw={650}>{say("conflict.title")}</Text>
         <Text size="sm">{say("conflict.hint")}</Text>
         {differing.length > 0 && (
-          <Table verticalSpacing={4}>
-            <Table.Thead>
-              <Table.Tr>
-                <Table.Th>{say("conflict.field")}</Table.Th>
-                <Table.Th>{say("conflict.mine")}</Table.Th>
-                <Table.Th>{say("conflict.theirs")}</Table.Th>
-              </Table.Tr>
-            </Table.Thead>
-            <Table.Tbody>
-              {differing.map(({ label, mine, theirs }) => (
-                <Table.Tr key={label}>
-                  <Table.Td>{label}</Table.Td>
-                  <Table.Td dir="auto" style={{ overflowWrap: "anywhere" }}>
-                    {mine || "–"}
-                  </Table.Td>
-                  <Table.Td dir="auto" style={{ overflowWrap: "anywhere" }}>
-                    {theirs || "–"}
-                  </Table.Td>
-                </Table.Tr>
-              ))}
-            </Table.Tbody>
-          </Table>
+          <Table
+            verticalSpacing={4}
+            styles={{ td: { overflowWrap: "anywhere", unicodeBidi: "plaintext", minWidth: 90 } }}
+            data={{
+              head: [say("conflict.field"), say("conflict.mine"), say("conflict.theirs")],
+              body: differing.map(({ label, mine, theirs }) => [label, mine || "–", theirs || "–"]),
+            }}
+          />
         )}
         <Group gap="xs">
           <Button size="xs" onClick={keep}>

@@ -60,16 +60,23 @@ interface RefusedProps {
 export function RefusedRows({ rows, count = rows.length }: RefusedProps) {
   const { say } = useWords();
   if (count === 0) return null;
+  const named = rows.map(({ row, why }) => ({ row: say("import.row", { row }), why }));
+  return <RowProblems title={say("import.refused", { n: count })} rows={named} />;
+}
+
+export function RowProblems({
+  title,
+  rows,
+}: {
+  readonly title: string;
+  readonly rows: readonly Record<"row" | "why", string>[];
+}) {
   return (
-    <Alert
-      color="yellow"
-      title={say("import.refused", { n: count })}
-      styles={{ title: { color: "var(--mantine-color-text)" } }}
-    >
-      <Stack gap={4} mah={240} style={{ overflowY: "auto" }} tabIndex={0}>
+    <Alert color="yellow" title={title} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+      <Stack gap={4} mah={240} style={{ overflowWrap: "anywhere", overflowY: "auto" }} tabIndex={0}>
         {rows.map(({ row, why }) => (
           <Text key={`${row} ${why}`} size="sm">
-            <b>{say("import.row", { row })}</b> · {why}
+            <b>{row}</b> · {why}
           </Text>
         ))}
       </Stack>

@@ -6,7 +6,7 @@ import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
 import { orderStateKeyOf } from "../../../daemon/words/order-state.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
+import { ActionButton, ActionRow } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -251,13 +251,8 @@ function AdvanceOrderButton({
     body: { state: to },
   });
   return (
-    <>
-      <ProblemNotice error={save.error} />
-      <Group>
-        <ActionButton action={save} variant={to === "printed" ? "default" : "filled"}>
-          {say(`orders.mark.${to}`)}
-        </ActionButton>
-      </Group>
-    </>
+    <ActionRow action={save} variant={to === "printed" ? "default" : "filled"}>
+      {say(`orders.mark.${to}`)}
+    </ActionRow>
   );
 }

@@ -1,11 +1,11 @@
 // Form that assigns an unclaimed scan to a user.
-import { Group, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { ProblemNotice, Hint } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
+import { ActionRow } from "../../shared/buttons.tsx";
 
 export function AssignScanForm({ scan, done }: { readonly scan: string; readonly done: () => void }) {
   const { say } = useWords();
@@ -20,12 +20,9 @@ export function AssignScanForm({ scan, done }: { readonly scan: string; readonly
     <Stack>
       <Hint>{say("admin.scans.assign.hint")}</Hint>
       <PersonSelect label={say("admin.scans.owner")} chosen={login} choose={form.set("login")} />
-      <ProblemNotice error={save.error} />
-      <Group>
-        <ActionButton action={save} variant="filled" disabled={login === undefined}>
-          {say("admin.scans.assign")}
-        </ActionButton>
-      </Group>
+      <ActionRow action={save} variant="filled" disabled={login === undefined}>
+        {say("admin.scans.assign")}
+      </ActionRow>
     </Stack>
   );
 }

@@ -1,21 +1,10 @@
 // Form for where scans are delivered: the default destination, exceptions for user groups, and the shared
 // folder. The shared folder can be tested from the form.
-import {
-  ActionIcon,
-  Button,
-  Fieldset,
-  Group,
-  NumberInput,
-  PasswordInput,
-  Stack,
-  Text,
-  TextInput,
-} from "@mantine/core";
+import { Group, type NativeSelectProps, NumberInput, Stack, Text } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { NativeSelectField } from "../../shared/choices.tsx";
-import { useFields } from "../../shared/fields.ts";
-import { type Bound, Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { IconTrash } from "@tabler/icons-react";
+import { bindParts, splitList, useFields } from "../../shared/fields.ts";
+import { type Bound, Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -23,6 +12,7 @@ import { maximumOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
+import { RowList } from "../parts/row-list.tsx";
 
 type Target = ScanningView["to"];
 const MB = 1_000_000;
@@ -42,7 +32,6 @@ const toFormValues = (scanning: ScanningView) => ({
 });
 
 const isHomePath = (path: string): boolean => path.trim().startsWith("{home}");
-const splitList = (typed: string): string[] => typed.split(/[\s,;]+/).filter(Boolean);
 
 function saveTargets(scanning: ScanningView, values: ReturnType<typeof toFormValues>): Promise<ScanningView> {
   const { to, groups, folder, mailMegabytes, cloudServers, recipients } = values;
@@ -69,37 +58,34 @@ function saveTargets(scanning: ScanningView, values: ReturnType<typeof toFormVal
 export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
   const { say } = useWords();
   const form = useFields(toFormValues(scanning));
-  const { groups, folder, mailMegabytes } = form.values;
+  const { folder, mailMegabytes } = form.values;
+  const bindFolder = bindParts(folder, form.set("folder"));
   const action = useAction(() => saveTargets(scanning, form.values));
 
   return (
     <Stack>
       <Form action={action}>
         <TargetSelect label={say("admin.scans.to")} {...form.bind("to")} />
-        <GroupTargetFields groups={groups} change={form.set("groups")} />
-        <TextInput
+        <GroupTargetFields {...form.bind("groups")} />
+        <TextField
           label={say("admin.scans.folder")}
           description={say("admin.scans.folder.hint", { login: "{login}", home: "{home}" })}
           placeholder="//server/share/{login}"
-          {...form.getInputProps("folder.path")}
+          {...bindFolder("path")}
         />
         {isHomePath(folder.path) && (
-          <TextInput
+          <TextField
             label={say("admin.scans.servers")}
             description={say("admin.scans.servers.hint")}
-            {...form.getInputProps("folder.servers")}
+            {...bindFolder("servers")}
           />
         )}
-        <TextInput
-          label={say("admin.scans.user")}
-          autoComplete="off"
-          {...form.getInputProps("folder.user")}
-        />
-        <PasswordInput
+        <TextField label={say("admin.scans.user")} autoComplete="off" {...bindFolder("user")} />
+        <PasswordField
           label={say("admin.scans.password")}
           {...(scanning.folder?.password ? { description: say("admin.scans.password.kept") } : {})}
           autoComplete="new-password"
-          {...form.getInputProps("folder.password")}
+          {...bindFolder("password")}
         />
         <NumberInput
           label={say("admin.scans.mail")}
@@ -126,76 +112,44 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
   );
 }
 
-interface TargetSelectProps extends Bound<Target> {
-  readonly label: string;
-  readonly hidden?: boolean;
-}
-
-function TargetSelect({ label, hidden = false, value, change }: TargetSelectProps) {
+function TargetSelect(props: Omit<NativeSelectProps, "value"> & Bound<Target>) {
   const { say } = useWords();
-  const data = (["portal", "mail", "folder", "cloud"] as const).map((target) => ({
-    value: target,
-    label: say(`admin.scans.to.${target}`),
-  }));
+  const targets = ["portal", "mail", "folder", "cloud"] as const;
   return (
     <NativeSelectField
-      {...(hidden ? { "aria-label": label, flex: 1 } : { label })}
-      data={data}
-      value={value}
-      change={change}
+      data={targets.map((value) => ({ value, label: say(`admin.scans.to.${value}`) }))}
+      {...props}
     />
   );
 }
 
-type GroupTargets = readonly [group: string, target: Target][];
-
-function GroupTargetFields({
-  groups,
-  change,
-}: {
-  readonly groups: GroupTargets;
-  readonly change: (groups: [string, Target][]) => void;
-}) {
+function GroupTargetFields(field: Bound<[group: string, target: Target][]>) {
   const { say } = useWords();
-  const updateRow = (index: number, changed: [string, Target]): void =>
-    change(groups.map((each, i) => (i === index ? changed : each)));
   return (
-    <Fieldset legend={say("admin.scans.groups")}>
-      <Stack gap="xs">
-        {groups.map(([group, target], i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: rows have no other name while theirs is typed
-          <Group key={i} wrap="nowrap" gap="xs">
-            <GroupInput
-              flex={1}
-              aria-label={say("admin.scans.group")}
-              placeholder={say("admin.scans.group")}
-              value={group}
-              change={(name) => updateRow(i, [name, target])}
-            />
-            <TargetSelect
-              hidden
-              label={say("admin.scans.to")}
-              value={target}
-              change={(next) => updateRow(i, [group, next])}
-            />
-            <ActionIcon
-              variant="subtle"
-              color="gray"
-              size={36}
-              aria-label={say("admin.remove")}
-              onClick={() => change(groups.filter((_, index) => index !== i))}
-            >
-              <IconTrash size={18} aria-hidden />
-            </ActionIcon>
-          </Group>
-        ))}
-        <Group>
-          <Button variant="subtle" size="xs" onClick={() => change([...groups, ["", "portal"]])}>
-            {say("admin.scans.group.add")}
-          </Button>
-        </Group>
-      </Stack>
-    </Fieldset>
+    <RowList
+      label={say("admin.scans.groups")}
+      addLabel={say("admin.scans.group.add")}
+      blank={["", "portal"]}
+      {...field}
+    >
+      {([group, target], change) => (
+        <>
+          <GroupInput
+            flex={1}
+            aria-label={say("admin.scans.group")}
+            placeholder={say("admin.scans.group")}
+            value={group}
+            change={(name) => change([name, target])}
+          />
+          <TargetSelect
+            flex={1}
+            aria-label={say("admin.scans.to")}
+            value={target}
+            change={(next) => change([group, next])}
+          />
+        </>
+      )}
+    </RowList>
   );
 }
 

@@ -112,12 +112,15 @@ function LatestScans() {
   );
 }
 
-function stateOf({
-  arrivedAt,
-  nextAt,
-  cut,
-  login,
-}: Scan): "arrived" | "sending" | "cut" | "waiting" | "unclaimed" {
+const tones = {
+  arrived: "ready",
+  sending: "held",
+  cut: "needs",
+  waiting: "held",
+  unclaimed: "waiting",
+} as const;
+
+function stateOf({ arrivedAt, nextAt, cut, login }: Scan): keyof typeof tones {
   if (arrivedAt !== undefined) return "arrived";
   if (nextAt !== undefined) return "sending";
   if (cut) return "cut";
@@ -158,17 +161,7 @@ const buildScanColumns = ({ say, when, language }: Words, assign?: (scan: Scan) 
     text: (scan) => say(`admin.scans.state.${stateOf(scan)}`),
     show: (scan) => (
       <div>
-        <StatusBadge
-          tone={
-            scan.problem !== undefined || stateOf(scan) === "cut"
-              ? "needs"
-              : stateOf(scan) === "arrived"
-                ? "ready"
-                : stateOf(scan) === "unclaimed"
-                  ? "waiting"
-                  : "held"
-          }
-        >
+        <StatusBadge tone={scan.problem === undefined ? tones[stateOf(scan)] : "needs"}>
           {say(`admin.scans.state.${stateOf(scan)}`)}
         </StatusBadge>
         {scan.doubt && <Hint>{say(`admin.scans.doubt.${scan.doubt}`)}</Hint>}

@@ -3,85 +3,74 @@ import { Group, SegmentedControl, Text } from "@mantine/core";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { bindParts } from "../../shared/fields.ts";
 import { TextField } from "../../shared/form.tsx";
-import { maxLengthOf } from "../../shared/limits.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { TextareaField } from "../parts/textarea-field.tsx";
-import { type Draft, metadataSources, type PartProps, plainTextProps } from "./service-draft.ts";
+import { metadataSources, type PartProps, plainTextProps } from "./service-draft.ts";
 
 const urlProps = {
   type: "url",
-  maxLength: maxLengthOf("PUT /api/v1/sign-in-services/{service}", "address"),
+
   placeholder: "https://",
   ...plainTextProps,
 } as const;
 const longTextProps = { autosize: true, minRows: 2, maxRows: 6, ...plainTextProps } as const;
 
-export function AddressField({ draft, put }: PartProps) {
+export function AddressField({ form }: PartProps) {
   const { say } = useWords();
   return (
     <TextField
-      label={say(`services.address.${draft.kind}`)}
-      value={draft.address}
-      change={(address) => put({ address })}
+      label={say(`services.address.${form.values.kind}`)}
+      {...form.bind("address")}
       required
       {...urlProps}
     />
   );
 }
 
-export function SamlFields({
-  draft,
-  put,
-  service,
-}: PartProps & { readonly service: SignInServiceView | undefined }) {
+export function SamlFields({ form, service }: PartProps) {
   const { say } = useWords();
-  const { source } = draft;
+  const { source } = form.values;
   return (
     <>
       <SegmentedControl
         aria-label={say("services.metadata.source")}
-        value={source}
-        onChange={(chosen) => put({ source: chosen as Draft["source"] })}
+        {...form.getInputProps("source")}
         data={metadataSources.map((value) => ({ value, label: say(`services.metadata.source.${value}`) }))}
       />
       {source === "file" ? (
-        <PastedFields draft={draft} put={put} />
+        <PastedFields form={form} />
       ) : (
         <TextField
           label={say(source === "list" ? "services.metadata.list" : "field.metadataAddress")}
           description={say("services.metadata.address.hint")}
-          value={draft.metadataAddress}
-          change={(metadataAddress) => put({ metadataAddress })}
+          {...form.bind("metadataAddress")}
           required
           {...urlProps}
         />
       )}
-      {source === "list" && <FederationFields draft={draft} put={put} />}
+      {source === "list" && <FederationFields form={form} />}
       {source !== "file" && service && <LastReading service={service} />}
     </>
   );
 }
 
-function FederationFields({ draft, put }: PartProps) {
+function FederationFields({ form }: PartProps) {
   const { say } = useWords();
-  const bind = bindParts(draft, put);
   return (
     <>
       <TextareaField
         label={say("field.metadataCertificate")}
         description={say("services.metadata.certificate.hint")}
-        {...bind("metadataCertificate")}
+        {...form.bind("metadataCertificate")}
         required
         {...longTextProps}
       />
       <TextField
         label={say("services.issuer")}
         description={say("services.issuer.hint")}
-        {...bind("issuer")}
-        data-path="issuer"
+        {...form.bind("issuer")}
         {...plainTextProps}
       />
     </>
@@ -89,27 +78,26 @@ function FederationFields({ draft, put }: PartProps) {
 }
 
 /** Pasted metadata, or else the provider's addresses and certificate. */
-function PastedFields({ draft, put }: PartProps) {
+function PastedFields({ form }: PartProps) {
   const { say } = useWords();
-  const bind = bindParts(draft, put);
   return (
     <>
       <TextareaField
         label={say("services.metadata")}
         description={say("services.metadata.hint")}
-        {...bind("metadata")}
+        {...form.bind("metadata")}
         {...longTextProps}
       />
-      {draft.metadata === "" && (
+      {form.values.metadata === "" && (
         <>
-          <AddressField draft={draft} put={put} />
+          <AddressField form={form} />
           <TextareaField
             label={say("services.certificate")}
-            {...bind("certificate")}
+            {...form.bind("certificate")}
             required
             {...longTextProps}
           />
-          <TextField label={say("services.sign-out")} {...bind("signOut")} {...urlProps} />
+          <TextField label={say("services.sign-out")} {...form.bind("signOut")} {...urlProps} />
         </>
       )}
     </>

@@ -1,5 +1,6 @@
 // The values of the form for a sign-in service, and the request that saves them.
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
+import { type Fields, splitList } from "../../shared/fields.ts";
 
 /** Where a SAML provider's settings come from: its own address, a federation's list, or what is pasted or typed. */
 export const metadataSources = ["address", "list", "file"] as const;
@@ -23,6 +24,7 @@ const toSamlDraft = (service: SignInServiceView | undefined) => ({
 
 export const toDraft = (service: SignInServiceView | undefined) => ({
   ...toSamlDraft(service),
+  naming: { name: service?.name ?? "", title: service?.title ?? "" },
   kind: service?.kind ?? "cas",
   address: service?.address ?? "",
   client: service?.client ?? "",
@@ -42,8 +44,8 @@ export const toDraft = (service: SignInServiceView | undefined) => ({
 export type Draft = ReturnType<typeof toDraft>;
 
 export interface PartProps {
-  readonly draft: Draft;
-  readonly put: (part: Partial<Draft>) => void;
+  readonly form: Fields<Draft>;
+  readonly service?: SignInServiceView | undefined;
 }
 
 export const plainTextProps = { autoComplete: "off", spellCheck: false, withAsterisk: false } as const;
@@ -71,7 +73,7 @@ export function toRequestBody(draft: Draft) {
     addsPeople,
     offered,
     forOperators,
-    otherDomains: draft.otherDomains.split(/[\s,;]+/).filter(Boolean),
+    otherDomains: splitList(draft.otherDomains),
     ...(fenced === undefined ? {} : { fenced }),
   };
   if (kind === "cas") return { ...common, address };

@@ -15,13 +15,11 @@ import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
-import { type NameAndTitle, TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
+import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
 import { AddressField, SamlFields } from "./provider-fields.tsx";
-import { type Draft, type PartProps, plainTextProps, toDraft, toRequestBody } from "./service-draft.ts";
+import { type PartProps, plainTextProps, toDraft, toRequestBody } from "./service-draft.ts";
 import { SettingLink } from "../parts/setting-link.tsx";
-
-type Kind = SignInServiceView["kind"];
 
 interface Props {
   readonly service?: SignInServiceView;
@@ -35,29 +33,24 @@ interface Props {
 
 export function SignInServiceForm({ service, done, added }: Props) {
   const { say } = useWords();
-  const form = useFields<{ naming: NameAndTitle; draft: Draft }>({
-    naming: { name: service?.name ?? "", title: service?.title ?? "" },
-    draft: toDraft(service),
-  });
-  const { naming, draft } = form.values;
-  const setNaming = (typed: NameAndTitle): void => form.setFieldValue("naming", typed);
-  const put = (part: Partial<Draft>): void =>
-    form.setFieldValue("draft", (previous) => ({ ...previous, ...part }));
+  const form = useFields(toDraft(service));
+  const { naming, kind } = form.values;
   const save = useApiAction(
     "PUT /api/v1/sign-in-services/{service}",
     (version: number) => ({
       params: { service: naming.name },
-      body: { ...toRequestBody(draft), title: titleToStore(naming), version },
+      body: { ...toRequestBody(form.values), title: titleToStore(naming), version },
     }),
     (saved) => (added ? added(saved) : done()),
   );
   return (
     <VersionedForm action={save} stored={service}>
-      <ServiceNameFields naming={naming} setNaming={setNaming} draft={draft} put={put} isNew={!service} />
-      <ConnectionFields draft={draft} put={put} service={service} />
+      <ServiceNameFields form={form} service={service} />
+      {kind === "saml" ? <SamlFields form={form} service={service} /> : <AddressField form={form} />}
+      {kind === "oidc" && <OidcClientFields form={form} service={service} />}
       {service && <RegistrationUrls service={service} />}
-      <UserMatchingFields draft={draft} put={put} />
-      {service && <AudienceSwitches draft={draft} put={put} />}
+      <UserMatchingFields form={form} />
+      {service && <AudienceSwitches form={form} />}
       <FormFoot label={say(service ? "page.save" : "services.add")}>
         {service && <ServiceActions service={service} done={done} />}
       </FormFoot>
@@ -66,47 +59,38 @@ export function SignInServiceForm({ service, done, added }: Props) {
 }
 
 /** Switches that say whether the service is offered, and whether it signs in people who have a role. */
-function AudienceSwitches({ draft, put }: PartProps) {
+function AudienceSwitches({ form }: PartProps) {
   const { say } = useWords();
-  const bind = bindParts(draft, put);
   return (
     <>
-      <SwitchField label={say("services.offered")} {...bind("offered")} />
+      <SwitchField label={say("services.offered")} {...form.bind("offered")} />
       <SwitchField
         label={say("services.operators")}
         description={say("services.operators.hint")}
-        {...bind("forOperators")}
+        {...form.bind("forOperators")}
       />
     </>
   );
 }
 
-interface ServiceNameFieldsProps extends PartProps {
-  readonly naming: NameAndTitle;
-  readonly setNaming: (naming: NameAndTitle) => void;
-  readonly isNew: boolean;
-}
-
 /**
  * Field for the title that users see on the sign-in button. For a new service it also selects the protocol.
  */
-function ServiceNameFields({ naming, setNaming, draft, put, isNew }: ServiceNameFieldsProps) {
+function ServiceNameFields({ form, service }: PartProps) {
   const { say } = useWords();
-  if (!isNew)
+  if (service)
     return (
       <TitleInput
         hint={say("services.name.hint")}
-        value={naming.title}
-        change={(title) => setNaming({ ...naming, title })}
+        {...bindParts(form.values.naming, form.set("naming"))("title")}
       />
     );
   return (
     <>
-      <TitledNameInput isInAddress value={naming} change={setNaming} hint={say("services.name.hint")} />
+      <TitledNameInput isInAddress {...form.bind("naming")} hint={say("services.name.hint")} />
       <SegmentedControl
         aria-label={say("services.kind")}
-        value={draft.kind}
-        onChange={(kind) => put({ kind: kind as Kind })}
+        {...form.getInputProps("kind")}
         data={(["cas", "oidc", "saml"] as const).map((value) => ({
           value,
           label: say(`services.kind.${value}`),
@@ -116,39 +100,16 @@ function ServiceNameFields({ naming, setNaming, draft, put, isNew }: ServiceName
   );
 }
 
-/** Fields for the service's URL and for the secret or certificate that secures the exchange. */
-function ConnectionFields({
-  draft,
-  put,
-  service,
-}: PartProps & { readonly service: SignInServiceView | undefined }) {
-  const { kind } = draft;
-  if (kind === "saml") return <SamlFields draft={draft} put={put} service={service} />;
-  return (
-    <>
-      <AddressField draft={draft} put={put} />
-      {kind === "oidc" && <OidcClientFields draft={draft} put={put} hasSecret={service?.secret ?? false} />}
-    </>
-  );
-}
-
 /** Fields for Quoin's client id and secret at an OpenID provider. */
-function OidcClientFields({ draft, put, hasSecret }: PartProps & { readonly hasSecret: boolean }) {
+function OidcClientFields({ form, service }: PartProps) {
   const { say } = useWords();
-  const bind = bindParts(draft, put);
   return (
     <>
-      <TextField
-        label={say("services.client")}
-        {...bind("client")}
-        data-path="client"
-        required
-        {...plainTextProps}
-      />
+      <TextField label={say("services.client")} {...form.bind("client")} required {...plainTextProps} />
       <PasswordField
         label={say("services.secret")}
-        {...(hasSecret ? { description: say("services.secret.kept") } : {})}
-        {...bind("secret")}
+        description={service?.secret && say("services.secret.kept")}
+        {...form.bind("secret")}
         maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "secret")}
         autoComplete="new-password"
       />
@@ -184,14 +145,13 @@ function RegistrationUrls({ service: { kind, register } }: { readonly service: S
 /**
  * Fields that decide how a person who signs in through the single sign-on service is matched to a Quoin user.
  */
-function UserMatchingFields({ draft, put }: PartProps) {
+function UserMatchingFields({ form }: PartProps) {
   const { say } = useWords();
-  const bind = bindParts(draft, put);
   return (
     <AdvancedSection>
       <SelectField
         label={say("services.finds")}
-        {...bind("finds")}
+        {...form.bind("finds")}
         data={(["login", "email"] as const).map((value) => ({
           value,
           label: say(`services.finds.${value}`),
@@ -200,29 +160,26 @@ function UserMatchingFields({ draft, put }: PartProps) {
       <TextField
         label={say("services.attribute")}
         description={say("services.attribute.hint")}
-        {...bind("attribute")}
-        data-path="attribute"
+        {...form.bind("attribute")}
         spellCheck={false}
       />
-      <DomainFields draft={draft} put={put} />
-      <SwitchField label={say("services.adds")} {...bind("addsPeople")} />
+      <DomainFields form={form} />
+      <SwitchField label={say("services.adds")} {...form.bind("addsPeople")} />
       {(["groups", "department"] as const).map((field) => (
         <TextField
           key={field}
           label={say(`services.${field}`)}
           description={say("services.brought.hint")}
-          value={draft[`${field}Attribute`]}
-          change={(text) => put({ [`${field}Attribute`]: text })}
-          maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "groupsAttribute")}
+          {...form.bind(`${field}Attribute`)}
           spellCheck={false}
         />
       ))}
-      {draft.kind === "saml" && draft.signsRequests !== undefined && (
+      {form.values.kind === "saml" && form.values.signsRequests !== undefined && (
         <SwitchField
           label={say("services.signs")}
           description={say("services.signs.hint")}
-          {...bind("signsRequests")}
-          value={draft.signsRequests}
+          {...form.bind("signsRequests")}
+          value={form.values.signsRequests}
         />
       )}
     </AdvancedSection>
@@ -230,27 +187,26 @@ function UserMatchingFields({ draft, put }: PartProps) {
 }
 
 /** Fields for the site's domain, and for who gets in from outside it. */
-function DomainFields({ draft, put }: PartProps) {
+function DomainFields({ form }: PartProps) {
   const { say } = useWords();
-  const isFenced = draft.fenced ?? draft.domain !== draft.savedDomain;
-  const bind = bindParts(draft, put);
+  const isFenced = form.values.fenced ?? form.values.domain !== form.values.savedDomain;
   return (
     <>
       <TextField
         label={say("services.domain")}
-        description={draft.finds === "login" && say("services.domain.hint")}
-        {...bind("domain")}
-        data-path="domain"
+        description={form.values.finds === "login" && say("services.domain.hint")}
+        {...form.bind("domain")}
         spellCheck={false}
       />
-      {draft.domain !== "" && (
-        <SwitchField label={say("services.fenced")} value={isFenced} change={(fenced) => put({ fenced })} />
+      {form.values.domain !== "" && (
+        <SwitchField label={say("services.fenced")} value={isFenced} change={form.set("fenced")} />
       )}
-      {draft.domain !== "" && isFenced && (
+      {form.values.domain !== "" && isFenced && (
         <TextField
           label={say("services.other-domains")}
           description={say("services.other-domains.hint")}
-          {...bind("otherDomains")}
+          value={form.values.otherDomains}
+          change={form.set("otherDomains")}
           spellCheck={false}
         />
       )}

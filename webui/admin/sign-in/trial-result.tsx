@@ -1,15 +1,13 @@
 // The result of a test sign-in or sign-out, shown when the browser has just returned from the service.
-import { Alert, Button, Card, Group, List, Stack, Table, Text } from "@mantine/core";
+import { Alert, Button, Card, Group, Stack, Table, Text } from "@mantine/core";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
-import type {
-  SignInServiceView,
-  SignInTrialView,
-} from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
+import type { SignInServiceView, SignInTrialView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useApi } from "../../shared/queries.ts";
 import { consumeSignInResult } from "../../shared/sign-in-return.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { SentenceList } from "../parts/sentence-list.tsx";
 
 const signOutOutcomes = ["done", "unsigned", "refused"] as const;
 
@@ -50,11 +48,7 @@ export function TrialResult({ services }: { readonly services: readonly SignInSe
             <Text size="sm" fw={650} mb={4}>
               {say("services.trial.advice")}
             </Text>
-            <List size="sm" spacing={4}>
-              {data.advice.map(({ code, text }) => (
-                <List.Item key={code}>{text}</List.Item>
-              ))}
-            </List>
+            <SentenceList size="sm" spacing={4} items={data.advice.map(({ text }) => text)} />
           </Alert>
         )}
         {data && data.facts.length > 0 && <FactsTable facts={data.facts} />}
@@ -93,22 +87,13 @@ function FactsTable({ facts }: Pick<SignInTrialView, "facts">) {
   const { say } = useWords();
   return (
     <Table.ScrollContainer minWidth={280}>
-      <Table>
-        <Table.Thead>
-          <Table.Tr>
-            <Table.Th miw={130}>{say("services.trial.attribute")}</Table.Th>
-            <Table.Th>{say("services.trial.value")}</Table.Th>
-          </Table.Tr>
-        </Table.Thead>
-        <Table.Tbody>
-          {facts.map(({ name, values }) => (
-            <Table.Tr key={name}>
-              <Table.Td>{name}</Table.Td>
-              <Table.Td>{values.join(", ")}</Table.Td>
-            </Table.Tr>
-          ))}
-        </Table.Tbody>
-      </Table>
+      <Table
+        styles={{ th: { minWidth: 130 } }}
+        data={{
+          head: [say("services.trial.attribute"), say("services.trial.value")],
+          body: facts.map(({ name, values }) => [name, values.join(", ")]),
+        }}
+      />
     </Table.ScrollContainer>
   );
 }

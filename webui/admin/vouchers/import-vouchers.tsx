@@ -1,6 +1,6 @@
 // Imports vouchers from another program. The administrator checks the columns and totals in a preview before
 // any voucher becomes valid.
-import { Alert, Button, Group, Stack, Table } from "@mantine/core";
+import { Alert, Button, Group, Stack } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { useState } from "react";
 import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
@@ -11,6 +11,7 @@ import { useWords } from "../../shared/words.tsx";
 import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
+import { FigureTable } from "../parts/figure-table.tsx";
 
 const fields = ["code", "amount", "ends", "used", "usedBy"] as const satisfies readonly VoucherFieldName[];
 const dateOrders = ["list", "day-first", "month-first"] as const;
@@ -108,31 +109,12 @@ function VoucherTotals({ preview }: { readonly preview: VoucherListPreview }) {
     dateStyle: "long",
     timeZone: "UTC",
   });
-  return (
-    <Table>
-      <Table.Thead>
-        <Table.Tr>
-          <Table.Th>{say("import.voucher.ends")}</Table.Th>
-          <Table.Th ta="right">{say("import.voucher.count")}</Table.Th>
-          <Table.Th ta="right">{say("import.voucher.amount")}</Table.Th>
-        </Table.Tr>
-      </Table.Thead>
-      <Table.Tbody>
-        {preview.kinds.map(({ amount, ends, count: cards }) => (
-          <Table.Tr key={`${amount} ${ends}`}>
-            <Table.Td>
-              {ends === undefined ? say("import.voucher.no-end") : dateFormat.format(Date.parse(ends))}
-            </Table.Td>
-            <Table.Td ta="right">{count(cards)}</Table.Td>
-            <Table.Td ta="right">{money(amount)}</Table.Td>
-          </Table.Tr>
-        ))}
-        <Table.Tr fw={600}>
-          <Table.Td>{say("import.voucher.sum")}</Table.Td>
-          <Table.Td ta="right">{count(preview.count)}</Table.Td>
-          <Table.Td ta="right">{money(preview.total)}</Table.Td>
-        </Table.Tr>
-      </Table.Tbody>
-    </Table>
-  );
+  const head = [say("import.voucher.ends"), say("import.voucher.count"), say("import.voucher.amount")];
+  const rows = preview.kinds.map(({ amount, ends, count: cards }) => [
+    ends === undefined ? say("import.voucher.no-end") : dateFormat.format(Date.parse(ends)),
+    count(cards),
+    money(amount),
+  ]);
+  const total = [say("import.voucher.sum"), count(preview.count), money(preview.total)];
+  return <FigureTable head={head} rows={[...rows, total.map((cell) => <b key={cell}>{cell}</b>)]} />;
 }
