@@ -1,5 +1,5 @@
 // On-screen keypad with twelve keys.
-import { IconBackspace, IconCheck } from "@tabler/icons-react";
+import { type Icon, IconArrowLeft, IconBackspace, IconCheck } from "@tabler/icons-react";
 import { TouchButton } from "./controls.tsx";
 import { usePress } from "./keys.ts";
 import css from "./kiosk.module.css";
@@ -12,29 +12,37 @@ interface KeypadProps {
   readonly disabled?: boolean;
   /** At least one digit has been typed, so the keypad's confirm and erase keys are enabled. */
   readonly begun: boolean;
+  /** While there is nothing to erase, the * key leads back. */
+  readonly goesBack?: boolean;
 }
 
-/** Keypad with the digits, * and #. The * and # keys are disabled until a digit has been typed (`begun`). */
-export function Keypad({ disabled = false, begun }: KeypadProps) {
+/** Keypad with the digits, * and #. */
+export function Keypad({ disabled = false, begun, goesBack = false }: KeypadProps) {
   const { say } = useWording();
   return (
     <fieldset className={door.pad} disabled={disabled} aria-label={say("kiosk.pad")}>
       {digits.map((digit) => (
         <PadKey key={digit} of={digit} />
       ))}
-      <PadKey of="*" label={say("kiosk.pad.erase")} disabled={!begun} />
+      {goesBack && !begun ? (
+        <PadKey of="*" icon={IconArrowLeft} label={say("kiosk.back")} />
+      ) : (
+        <PadKey of="*" icon={IconBackspace} label={say("kiosk.pad.erase")} disabled={!begun} />
+      )}
       <PadKey of="0" />
-      <PadKey of="#" label={say("kiosk.pad.confirm")} disabled={!begun} />
+      <PadKey of="#" icon={IconCheck} label={say("kiosk.pad.confirm")} disabled={!begun} />
     </fieldset>
   );
 }
 
 function PadKey({
   of,
+  icon: Picture,
   label,
   disabled = false,
 }: {
   readonly of: string;
+  readonly icon?: Icon;
   readonly label?: string;
   readonly disabled?: boolean;
 }) {
@@ -47,7 +55,7 @@ function PadKey({
       disabled={disabled}
       onClick={() => press(of)}
     >
-      {of === "*" ? <IconBackspace aria-hidden /> : of === "#" ? <IconCheck aria-hidden /> : of}
+      {Picture ? <Picture aria-hidden /> : of}
     </TouchButton>
   );
 }

@@ -78,6 +78,7 @@ export function SignInScreen({ screen, portal }: { readonly screen: SignInState;
       </div>
       <Keypad
         disabled={state === "checking"}
+        goesBack={state === "pin"}
         begun={(state === "code" || state === "pin") && screen.digits > 0}
       />
     </div>
@@ -181,10 +182,11 @@ interface DigitEntryProps {
 
 function DigitEntry({ title, digits, problem }: DigitEntryProps) {
   const { say } = useWording();
+  const isPrompt = problem && "refused" in problem && problem.refused === "patron-needs-pin";
   return (
     <div className={door.said}>
       {problem !== undefined && (
-        <p className={css.warning} role="alert">
+        <p className={isPrompt ? css.text : css.warning} role="alert">
           <ProblemText problem={problem} />
         </p>
       )}

@@ -163,7 +163,7 @@ test(
     await check("awaited", /Attend l'accord de Mme Martin/);
     const desk = await openConsole(t, box, {}, "/admin/jobs");
     await desk.page.getByText("Attend l'accord de Mme Martin").waitFor();
-    await desk.picture("frame-awaited-console");
+    await desk.page.screenshot({ path: join(screenshotFolder, "frame-awaited-console.png") });
     assert.deepEqual(problems, []);
   },
 );
@@ -213,7 +213,10 @@ test(
     await box.quoin("right", "set", "*", "print", "no");
     await turnTo(/^Thesis(?!.*0,90)/);
     await box.quoin("right", "set", "*", "print", "yes");
-    await box.quoin("user", "set", "amelie", "--department", "Lettres");
+    await box.client.call("PATCH /api/v1/users/{login}", {
+      params: { login: "amelie" },
+      body: { department: "Lettres" },
+    });
     await box.quoin("budget", "set", "department:Lettres", "--pays");
     await box.quoin("budget", "allocate", "department:Lettres", "179.75", "--reason", "this year");
     await check("budget", /Budget Lettres/);
