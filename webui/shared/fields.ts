@@ -45,6 +45,3 @@ export const bindParts =
     change: (value) => change({ ...values, [name]: value }),
     ...(prefix !== undefined && { "data-path": prefix + name }),
   });
-
-/** Splits a typed list of addresses or names at spaces, commas and semicolons. */
-export const splitList = (typed: string): string[] => typed.split(/[\s,;]+/).filter(Boolean);

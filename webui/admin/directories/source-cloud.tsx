@@ -87,7 +87,7 @@ function EntraCredentials({ cloud, change, password }: CredentialProps<Extract<C
   return (
     <>
       <TextField label={say("source.cloud.tenant")} {...bind("tenant")} {...requiredText} />
-<TextField label={say("source.cloud.client")} {...bind("clientId")} {...requiredText} />
+      <TextField label={say("source.cloud.client")} {...bind("clientId")} {...requiredText} />
       <MicrosoftSecret
         {...password}
         endsOn={{
@@ -107,8 +107,8 @@ function GoogleCredentials({
   const { say } = useWords();
   return (
     <>
-      <GoogleKey change={setPassword} isSaved={hasPassword} />
-      <GoogleDelegation secret={password} scopes={Object.values(googleDirectoryScopes).join(",")} />
+      <GoogleKey {...password} />
+      <GoogleDelegation secret={password.value} scopes={Object.values(googleDirectoryScopes).join(",")} />
       <TextField
         type="email"
         label={say("source.cloud.administrator")}

@@ -17,7 +17,12 @@ import { useWords } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
 import { TextareaField } from "../parts/textarea-field.tsx";
 import { presetsQuery } from "./queries.ts";
-import { ClientCertificateField, type ClientKeyProps, FallbacksField, withTrustedServer } from "./source-servers.tsx";
+import {
+  ClientCertificateField,
+  type ClientKeyProps,
+  FallbacksField,
+  withTrustedServer,
+} from "./source-servers.tsx";
 import { ActionRow } from "../../shared/buttons.tsx";
 import { requiredText, type Secret } from "./source-fields.tsx";
 
@@ -135,7 +140,13 @@ function ConnectionFields({ directory, change, password }: Omit<Props, "source" 
       ) && <SwitchField label={say("source.start-tls")} {...bind("startTls")} />}
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
         <TextField label={say("source.account")} {...bind("account")} value={account} isVerbatim />
-        <PasswordField label={say("source.password")} placeholder={password.isSaved ? say("source.password.kept") : ""} value={password.value} change={password.change} autoComplete="new-password" />
+        <PasswordField
+          label={say("source.password")}
+          placeholder={password.isSaved ? say("source.password.kept") : ""}
+          value={password.value}
+          change={password.change}
+          autoComplete="new-password"
+        />
       </SimpleGrid>
       <TextField
         label={say("source.base")}

@@ -35,5 +35,4 @@ export interface Secret extends Bound<string> {
   readonly isSaved: boolean;
 }
 
-
 export const requiredText = { isVerbatim: true, required: true, withAsterisk: false } as const;

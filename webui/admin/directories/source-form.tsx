@@ -2,7 +2,7 @@
 // the connection, the mapping of the source's data to users, and the sync schedule.
 import { Group, SegmentedControl, Stack, Text } from "@mantine/core";
 import { SwitchField } from "../../shared/choices.tsx";
-import { splitList, useFields } from "../../shared/fields.ts";
+import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useState } from "react";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
@@ -23,6 +23,7 @@ import { DomainsField, SourceNameField } from "./source-fields.tsx";
 import { SourceListPreview } from "./source-list.tsx";
 import { ScimFields } from "./source-scim.tsx";
 import { UploadButton } from "../parts/file-inputs.tsx";
+import { splitList } from "../parts/split-list.ts";
 
 interface Props {
   readonly source?: SourceView | undefined;

@@ -6,7 +6,7 @@ import { TextField } from "../../shared/form.tsx";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import { UploadButton } from "../parts/file-inputs.tsx";
-import { splitList } from "../../shared/fields.ts";
+import { splitList } from "../parts/split-list.ts";
 
 type Directory = NonNullable<SourceView["directory"]>;
 

@@ -1,6 +1,11 @@
 // Form for an invoice's figures. A dropped file fills it in, and the operator confirms what was read.
 import { Alert, Fieldset, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
-import type { InvoiceCheckView, InvoiceDraft, LeaseView, TypedCounter } from "../../../daemon/features/leases/routes.ts";
+import type {
+  InvoiceCheckView,
+  InvoiceDraft,
+  LeaseView,
+  TypedCounter,
+} from "../../../daemon/features/leases/routes.ts";
 import { readClicks, readSignedClicks } from "../../../daemon/words/clicks.ts";
 import { readAmount } from "../../../daemon/words/format.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";

@@ -2,7 +2,12 @@
 import { Text } from "@mantine/core";
 import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
-import { describeAccount, describeCost, describeForecast, tabulateAccount } from "../../../daemon/words/leases.ts";
+import {
+  describeAccount,
+  describeCost,
+  describeForecast,
+  tabulateAccount,
+} from "../../../daemon/words/leases.ts";
 import { Bar } from "../../shared/bar.tsx";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -70,7 +75,13 @@ export function IncludedPages({ lease: { use, kinds, terms } }: Props) {
         {count(used[kind])}
       </div>,
       included > 0 ? count(included) : "–",
-      isRunningOut ? <StatusBadge key="forecast" tone="waiting">{expected}</StatusBadge> : expected,
+      isRunningOut ? (
+        <StatusBadge key="forecast" tone="waiting">
+          {expected}
+        </StatusBadge>
+      ) : (
+        expected
+      ),
     ];
   });
   return (

@@ -5,10 +5,11 @@ import type { CertificateView } from "../../../daemon/features/network/routes/ce
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CheckboxField } from "../../shared/choices.tsx";
-import { splitList, useFields } from "../../shared/fields.ts";
+import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { splitList } from "../parts/split-list.ts";
 
 type Acme = CertificateView["acme"];
 

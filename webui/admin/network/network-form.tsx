@@ -1,14 +1,26 @@
 // Form for an appliance's network: DHCP or a fixed address, name servers and time servers. A new
 // address is rolled back unless it is confirmed from that address.
-import { Alert, Anchor, Button, NumberInput, SegmentedControl, SimpleGrid, Stack, Text, TextInput, type TextInputProps } from "@mantine/core";
+import {
+  Alert,
+  Anchor,
+  Button,
+  SegmentedControl,
+  SimpleGrid,
+  Stack,
+  Text,
+  TextInput,
+  type TextInputProps,
+} from "@mantine/core";
 import type { NetworkView } from "../../../daemon/features/network/routes/network.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { type Fields, splitList, useFields } from "../../shared/fields.ts";
+import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, verbatim } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 import { useHostCheck } from "../parts/uncovered-hosts.tsx";
+import { CountInput } from "../parts/count-input.tsx";
+import { splitList } from "../parts/split-list.ts";
 
 interface NetworkValues {
   readonly isFixed: boolean;
@@ -24,25 +36,6 @@ interface NetworkValues {
 /** One-line field for addresses, without autocorrection. */
 const AddressInput = (props: TextInputProps) => (
   <TextInput {...props} maxLength={maxLengthOf("PUT /api/v1/network", "fixed.address")} {...verbatim} />
-);
-
-interface IntegerInputProps {
-  readonly label: string;
-  readonly title: string;
-  readonly min: number;
-  readonly max: number;
-  readonly value: number | undefined;
-  /** Called with the number, or with undefined when the field is empty. */
-  readonly set: (value: number | undefined) => void;
-}
-
-const IntegerInput = ({ value, set, ...inputProps }: IntegerInputProps) => (
-  <NumberInput
-    {...inputProps}
-    value={value ?? ""}
-    allowDecimal={false}
-    onChange={(typed) => set(typeof typed === "number" ? typed : undefined)}
-  />
 );
 
 const listAddressModes = (say: ReturnType<typeof useWords>["say"]) => [
@@ -97,13 +90,12 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
         data={listAddressModes(say)}
       />
       {isFixed && <FixedAddressFields form={form} />}
-      <IntegerInput
+      <CountInput
         label={say("network.vlan")}
         title={say("network.vlan.hint")}
         min={1}
         max={4094}
-        value={vlan}
-        set={form.set("vlan")}
+        {...form.bind("vlan")}
       />
       <ServerFields form={form} />
       {hostCheck.notice}
@@ -134,13 +126,13 @@ function FixedAddressFields({ form }: { readonly form: Fields<NetworkValues> }) 
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }}>
       <AddressInput label={say("network.address")} {...form.getInputProps("address")} />
-      <IntegerInput
+      <CountInput
         label={say("network.prefix")}
         title={say("network.prefix.hint")}
         min={8}
         max={30}
         value={prefix}
-        set={(typed = prefix) => form.setFieldValue("prefix", typed)}
+        change={(typed = prefix) => form.setFieldValue("prefix", typed)}
       />
       <AddressInput label={say("network.gateway")} {...form.getInputProps("gateway")} />
     </SimpleGrid>

@@ -1,10 +1,11 @@
 // The live example beside the form of a price profile.
-import { Group, NumberInput, Paper, Stack, Text, Title } from "@mantine/core";
+import { Group, Paper, Stack, Text, Title } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { applyFactor } from "./price-factors.ts";
 import type { GroupFactor } from "./price-groups.tsx";
+import { CountInput } from "../parts/count-input.tsx";
 
 interface Props extends Record<"mono" | "color" | "a3" | "duplex" | "sheet", number | undefined> {
   readonly groups: readonly GroupFactor[];
@@ -23,8 +24,10 @@ export function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sh
   const duplexFactor = pages > 1 ? duplex : 1000;
   const bothSides =
     applyFactor(black, duplexFactor) + applyFactor(colors, duplexFactor) + Math.ceil(pages / 2) * sheet;
-  const onNumber = (field: "pages" | "colored") => (typed: string | number) =>
-    typeof typed === "number" && form.setFieldValue(field, typed);
+  const bindCount = (field: "pages" | "colored") => ({
+    value: form.values[field],
+    change: (typed = form.values[field]) => form.set(field)(typed),
+  });
   return (
     <Paper withBorder p="md" bg="transparent" component="section" aria-label={say("admin.price.example")}>
       <Stack gap="sm">
@@ -32,22 +35,8 @@ export function PriceExample({ mono = 0, color = 0, a3 = 1000, duplex = 1000, sh
           {say("admin.price.example")}
         </Title>
         <Group grow preventGrowOverflow={false} align="flex-end">
-          <NumberInput
-            label={say("admin.price.pages")}
-            value={pages}
-            onChange={onNumber("pages")}
-            min={1}
-            max={9999}
-            allowDecimal={false}
-          />
-          <NumberInput
-            label={say("admin.price.colored")}
-            value={colored}
-            onChange={onNumber("colored")}
-            min={0}
-            max={pages}
-            allowDecimal={false}
-          />
+          <CountInput label={say("admin.price.pages")} {...bindCount("pages")} min={1} max={9999} />
+          <CountInput label={say("admin.price.colored")} {...bindCount("colored")} max={pages} />
         </Group>
         <Facts
           facts={[

@@ -27,12 +27,15 @@ import { PriceExample } from "./price-example.tsx";
 import { comparePrices, findChangedPrices, type PriceFacts, withRemovals } from "./price-facts.ts";
 import { type GroupFactor, PriceGroups } from "./price-groups.tsx";
 import { type SizeDraft, SizePrices, toSizeDraft, toSizePrices } from "./size-prices.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
 
 interface Props {
   readonly price?: PriceView;
   readonly name?: string;
   readonly done: () => void;
 }
+
+type SavedProps = Required<Pick<Props, "price" | "done">>;
 
 /** The form's values. A field is undefined until it holds a valid number. */
 interface Draft
@@ -182,63 +185,38 @@ function BasePriceFields({
 }) {
   const { say } = useWords();
   // Capture the initial values once, because each field keeps its own text afterwards.
-  const [{ mono, color, a3, a5, duplex, sheet, finishing }] = useState(draft);
-  const initialProps = (amount: number | undefined) => (amount === undefined ? {} : { first: amount });
+  const [first] = useState(draft);
+  const bindAmount = (name: "mono" | "color" | "sheet" | "finishing") => ({
+    label: say(`admin.price.${name}`),
+    ...omitUndefined({ first: first[name] }),
+    onAmount: (amount: number | undefined) => put({ [name]: amount }),
+  });
   const field = useSearchParams()[0].get("field");
-  const factorHint = say("admin.price.times.hint");
+
   const { data: printers = [] } = useQuery(printersQuery);
-  const canFinish = finishing !== 0 || printers.some(({ finishes }) => finishes);
+  const canFinish = first.finishing !== 0 || printers.some(({ finishes }) => finishes);
   return (
     <>
-      <MoneyInput
-        label={say("admin.price.mono")}
-        {...initialProps(mono)}
-        data-autofocus={field === "mono" || undefined}
-        onAmount={(amount) => put({ mono: amount })}
-      />
-      <MoneyInput
-        label={say("admin.price.color")}
-        {...initialProps(color)}
-        data-autofocus={field === "color" || undefined}
-        onAmount={(amount) => put({ color: amount })}
-      />
-      <FactorInput
-        label={say("admin.price.a3")}
-        description={factorHint}
-        first={a3}
-        change={(times) => put({ a3: times })}
-      />
-      <FactorInput
-        label={say("admin.price.a5")}
-        description={factorHint}
-        first={a5}
-        change={(times) => put({ a5: times })}
-      />
-      <FactorInput
-        label={say("admin.price.duplex")}
-        description={say("admin.price.duplex.hint")}
-        first={duplex}
-        change={(times) => put({ duplex: times })}
-      />
-      <MoneyInput
-        label={say("admin.price.sheet")}
-        description={say("admin.price.sheet.hint")}
-        {...initialProps(sheet)}
-        onAmount={(amount) => put({ sheet: amount })}
-      />
-      {canFinish && (
-        <MoneyInput
-          label={say("admin.price.finishing")}
-          description={say("admin.price.finishing.hint")}
-          {...initialProps(finishing)}
-          onAmount={(amount) => put({ finishing: amount })}
+      <MoneyInput {...bindAmount("mono")} data-autofocus={field === "mono" || undefined} />
+      <MoneyInput {...bindAmount("color")} data-autofocus={field === "color" || undefined} />
+      {(["a3", "a5", "duplex"] as const).map((name) => (
+        <FactorInput
+          key={name}
+          label={say(`admin.price.${name}`)}
+          description={say(name === "duplex" ? "admin.price.duplex.hint" : "admin.price.times.hint")}
+          first={first[name]}
+          change={(times) => put({ [name]: times })}
         />
+      ))}
+      <MoneyInput {...bindAmount("sheet")} description={say("admin.price.sheet.hint")} />
+      {canFinish && (
+        <MoneyInput {...bindAmount("finishing")} description={say("admin.price.finishing.hint")} />
       )}
     </>
   );
 }
 
-interface NextMondayButtonProps extends Required<Pick<Props, "price">>, Pick<Props, "done"> {
+interface NextMondayButtonProps extends SavedProps {
   readonly change: object;
 }
 
@@ -268,7 +246,7 @@ function NextMondayButton({ price, change, done }: NextMondayButtonProps) {
   );
 }
 
-interface StartDateFieldProps extends Required<Pick<Props, "price">>, Pick<Props, "done"> {
+interface StartDateFieldProps extends SavedProps {
   /** Start date such as `2027-01-01`, or "" to apply the prices immediately. */
   readonly from: string;
   readonly change: (day: string) => void;
@@ -302,7 +280,7 @@ function ScheduledChange({
   price,
   next,
   done,
-}: Required<Pick<Props, "price">> & Pick<Props, "done"> & { readonly next: NonNullable<PriceView["next"]> }) {
+}: SavedProps & { readonly next: NonNullable<PriceView["next"]> }) {
   const words = useWords();
   const { say, language } = words;
   const save = useApiAction(
@@ -329,10 +307,7 @@ function ScheduledChange({
   );
 }
 
-function RemovePriceButton({
-  price: { name, version: _version, next, ...prices },
-  done,
-}: Required<Pick<Props, "price">> & Pick<Props, "done">) {
+function RemovePriceButton({ price: { name, version: _version, next, ...prices }, done }: SavedProps) {
   const { say } = useWords();
   const params = { price: name };
   return (

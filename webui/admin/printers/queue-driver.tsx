@@ -1,7 +1,7 @@
 // Queue form fields that choose whether the box converts the output of a computer's printer driver, or passes
 // it to the printer unchanged. They explain the risks of passing it on unchanged. Also lists the jobs passed
 // on in that way for which the printer counted more pages than the box did.
-import { Alert, Button, Group, MultiSelect, Radio, Stack, Text } from "@mantine/core";
+import { Alert, Button, Group, MultiSelect, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
@@ -11,6 +11,7 @@ import { useApi } from "../../shared/queries.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { RadioField } from "../parts/radio-field.tsx";
 
 const kinds = ["converted", "driver", "raw"] as const;
 
@@ -59,26 +60,22 @@ interface Props extends Bound<DriverChoice> {
 
 export function DriverFields({ value: { kind, driver }, change, printers }: Props) {
   const { say, printerName } = useWords();
-  const choose = (chosen: string): void =>
+  const choose = (chosen: DriverChoice["kind"]): void =>
     change({
-      kind: kinds.find((each) => each === chosen) ?? kind,
+      kind: chosen,
       driver: driver.printers.length > 0 ? driver : { ...driver, printers },
     });
   const edit = (part: Partial<QueueDriverView>): void => change({ kind, driver: { ...driver, ...part } });
   return (
     <>
-      <Radio.Group label={say("admin.queue.files")} value={kind} onChange={choose}>
-        <Stack gap="xs" mt={4}>
-          {kinds.map((each) => (
-            <Radio
-              key={each}
-              value={each}
-              label={say(`admin.queue.files.${each}`)}
-              description={say(`admin.queue.files.${each}.hint`)}
-            />
-          ))}
-        </Stack>
-      </Radio.Group>
+      <RadioField
+        label={say("admin.queue.files")}
+        values={kinds}
+        labelOf={(each) => say(`admin.queue.files.${each}`)}
+        hintOf={(each) => say(`admin.queue.files.${each}.hint`)}
+        value={kind}
+        change={choose}
+      />
       {kind !== "converted" && (
         <Alert color="orange" icon={<IconAlertTriangle aria-hidden />} role="note">
           {say(`admin.queue.files.${kind}.risk`)}

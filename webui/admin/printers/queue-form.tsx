@@ -1,6 +1,4 @@
 // Form for a queue: when and where its jobs print, and how reliably their senders must be identified.
-import { Radio, Stack } from "@mantine/core";
-import type { ReactNode } from "react";
 import type { QueueDriverView } from "../../../daemon/features/printers/routes/drivers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -23,6 +21,7 @@ import { describeDefaults, QueueDefaults } from "./queue-defaults.tsx";
 import { DriverFields, driverChoiceOf, driverFieldsOf } from "./queue-driver.tsx";
 import { SenderFields } from "./queue-senders.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { RadioField } from "../parts/radio-field.tsx";
 
 interface Props {
   readonly queue?: QueueView;
@@ -95,9 +94,9 @@ const initialValuesOf = (queue: QueueView | undefined, first: boolean) => ({
   mode: queue?.mode ?? "pull",
   release: queue?.release ?? "manual",
   printers: queue?.printers ?? [],
-  minStrength: queue?.least ?? "named",
+  least: queue?.least ?? "named",
   trustedComputers: queue?.trustedComputers ?? [],
-  isDefault: queue?.default ?? first,
+  default: queue?.default ?? first,
   closed: queue?.closed ?? false,
   paused: queue?.paused ?? false,
   defaults: queue?.defaults ?? {},
@@ -109,41 +108,25 @@ export function QueueForm({ queue, first = false, done }: Props) {
   const words = useWords();
   const { say } = words;
   const form = useFields(initialValuesOf(queue, first));
-  const { naming, mode, release, printers, minStrength, trustedComputers } = form.values;
-  const { isDefault, closed, paused, defaults, driverChoice } = form.values;
-  const save = useAction((version: number) => {
-    const accessFields = {
-      name: naming.name,
-      title: titleToStore(naming),
-      least: minStrength,
-      trustedComputers,
-    };
-    const printingFields = {
-      mode,
-      release,
-      printers,
-      defaults,
-      ...driverFieldsOf(driverChoice, queue, printers),
-    };
-    return putQueue({
-      ...accessFields,
-      ...printingFields,
-      default: isDefault,
-      closed,
-      paused,
-      version,
-    });
-  }, done);
+  const { naming, driverChoice, ...values } = form.values;
+  const { mode, printers, defaults } = values;
+  const save = useAction(
+    (version: number) =>
+      putQueue({
+        ...values,
+        ...driverFieldsOf(driverChoice, queue, printers),
+        name: naming.name,
+        title: titleToStore(naming),
+        version,
+      }),
+    done,
+  );
   return (
     <VersionedForm
       action={save}
       isReady={printers.length > 0}
       stored={queue}
-      compared={compareQueues(
-        words,
-        { mode, release, printers, least: minStrength, trustedComputers, title: naming.title, defaults },
-        queue,
-      )}
+      compared={compareQueues(words, { ...values, title: naming.title }, queue)}
     >
       {queue ? (
         <>
@@ -153,26 +136,24 @@ export function QueueForm({ queue, first = false, done }: Props) {
       ) : (
         <TitledNameInput isInAddress {...form.bind("naming")} hint={say("place.title.hint")} />
       )}
-      <ModeField
-        mode={mode}
-        change={form.set("mode")}
-        atCard={<ReleaseModeSelect {...form.bind("release")} />}
+      <RadioField
+        label={say("admin.queue.mode")}
+        values={queueModes}
+        labelOf={(each) => say(`mode.${each}`)}
+        hintOf={(each) => say(`admin.queue.mode.${each}`)}
+        {...form.bind("mode")}
       />
+      {mode === "pull" && <ReleaseModeSelect {...form.bind("release")} />}
       <PrintersSelect
         hint={say(mode === "pull" ? "admin.queue.printers.hint" : "admin.queue.printers.pool")}
         most={maxItemsOf("PUT /api/v1/queues/{queue}", "printers")}
         printers={printers}
         change={form.set("printers")}
       />
-      <SenderFields
-        least={minStrength}
-        setLeast={form.set("minStrength")}
-        trusted={trustedComputers}
-        setTrusted={form.set("trustedComputers")}
-      />
+      <SenderFields least={form.bind("least")} trusted={form.bind("trustedComputers")} />
       <QueueDefaults printers={printers} defaults={defaults} onChange={form.set("defaults")} />
       <AdvancedSection>
-        <DefaultQueueSwitch {...form.bind("isDefault")} isAlready={queue?.default ?? false} />
+        <DefaultQueueSwitch {...form.bind("default")} isAlready={queue?.default ?? false} />
         <DriverFields {...form.bind("driverChoice")} printers={printers} />
       </AdvancedSection>
       {queue && <QueueStateSwitches closed={form.bind("closed")} paused={form.bind("paused")} />}
@@ -226,40 +207,6 @@ function QueueStateSwitches({ closed, paused }: Readonly<Record<"closed" | "paus
         value={!paused.value}
         change={(isOn) => paused.change(!isOn)}
       />
-    </>
-  );
-}
-
-interface ModeFieldProps {
-  readonly mode: QueueView["mode"];
-  readonly change: (mode: QueueView["mode"]) => void;
-  /**
-   * Extra fields, shown only if the queue is in pull mode, where jobs wait until their owner presents a card.
-   */
-  readonly atCard: ReactNode;
-}
-
-function ModeField({ mode, change, atCard }: ModeFieldProps) {
-  const { say } = useWords();
-  return (
-    <>
-      <Radio.Group
-        label={say("admin.queue.mode")}
-        value={mode}
-        onChange={(value) => change(queueModes.find((each) => each === value) ?? mode)}
-      >
-        <Stack gap="xs" mt={4}>
-          {queueModes.map((each) => (
-            <Radio
-              key={each}
-              value={each}
-              label={say(`mode.${each}`)}
-              description={say(`admin.queue.mode.${each}`)}
-            />
-          ))}
-        </Stack>
-      </Radio.Group>
-      {mode === "pull" && atCard}
     </>
   );
 }

@@ -3,7 +3,7 @@
 import { Group, type NativeSelectProps, NumberInput, Stack, Text } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { NativeSelectField } from "../../shared/choices.tsx";
-import { bindParts, splitList, useFields } from "../../shared/fields.ts";
+import { bindParts, useFields } from "../../shared/fields.ts";
 import { type Bound, Form, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import type { ScanningView } from "../../../daemon/features/scans/routes.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
@@ -13,6 +13,7 @@ import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { RowList } from "../parts/row-list.tsx";
+import { splitList } from "../parts/split-list.ts";
 
 type Target = ScanningView["to"];
 const MB = 1_000_000;

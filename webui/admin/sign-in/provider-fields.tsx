@@ -7,7 +7,13 @@ import { TextField } from "../../shared/form.tsx";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { TextareaField } from "../parts/textarea-field.tsx";
-import { metadataSources, type PartProps, plainTextProps } from "./service-draft.ts";
+import { metadataSources, type Draft, plainTextProps } from "./service-draft.ts";
+import type { Fields } from "../../shared/fields.ts";
+
+export interface PartProps {
+  readonly form: Fields<Draft>;
+  readonly service?: SignInServiceView | undefined;
+}
 
 const urlProps = {
   type: "url",

@@ -1,6 +1,6 @@
 // The values of the form for a sign-in service, and the request that saves them.
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
-import { type Fields, splitList } from "../../shared/fields.ts";
+import { splitList } from "../parts/split-list.ts";
 
 /** Where a SAML provider's settings come from: its own address, a federation's list, or what is pasted or typed. */
 export const metadataSources = ["address", "list", "file"] as const;
@@ -42,11 +42,6 @@ export const toDraft = (service: SignInServiceView | undefined) => ({
   forOperators: service?.forOperators ?? false,
 });
 export type Draft = ReturnType<typeof toDraft>;
-
-export interface PartProps {
-  readonly form: Fields<Draft>;
-  readonly service?: SignInServiceView | undefined;
-}
 
 export const plainTextProps = { autoComplete: "off", spellCheck: false, withAsterisk: false } as const;
 

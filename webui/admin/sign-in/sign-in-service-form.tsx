@@ -17,8 +17,8 @@ import { AdvancedSection } from "../parts/advanced.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { TitledNameInput, TitleInput, titleToStore } from "../parts/name-input.tsx";
 import { RemoveButton } from "../parts/remove.tsx";
-import { AddressField, SamlFields } from "./provider-fields.tsx";
-import { type PartProps, plainTextProps, toDraft, toRequestBody } from "./service-draft.ts";
+import { AddressField, type PartProps, SamlFields } from "./provider-fields.tsx";
+import { plainTextProps, toDraft, toRequestBody } from "./service-draft.ts";
 import { SettingLink } from "../parts/setting-link.tsx";
 
 interface Props {

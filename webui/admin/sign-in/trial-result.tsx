@@ -2,7 +2,10 @@
 import { Alert, Button, Card, Group, Stack, Table, Text } from "@mantine/core";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
-import type { SignInServiceView, SignInTrialView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
+import type {
+  SignInServiceView,
+  SignInTrialView,
+} from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { useApi } from "../../shared/queries.ts";
 import { consumeSignInResult } from "../../shared/sign-in-return.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";

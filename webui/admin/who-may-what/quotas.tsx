@@ -1,5 +1,5 @@
 // Shows how much is left of the quota of a user, group, department or activity, with the form that sets it.
-import { Button, Group, NumberInput, Radio, SimpleGrid, Skeleton, Stack } from "@mantine/core";
+import { Button, Group, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
@@ -18,6 +18,8 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { type QuotaOwnerProps, useQuotaLines } from "./quota-figures.tsx";
 import { describeLimits } from "./quota-words.ts";
+import { CountInput } from "../parts/count-input.tsx";
+import { RadioField } from "../parts/radio-field.tsx";
 
 export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
 
@@ -169,30 +171,14 @@ function QuotaLimitFields({ form }: { readonly form: Fields<QuotaValues> }) {
 const whoPaysChoices = ["cap", "refuse", "credit"] as const;
 export type WhoPays = (typeof whoPaysChoices)[number];
 
-export function WhoPaysChoice({ value, change }: Bound<WhoPays>) {
+export function WhoPaysChoice(field: Bound<WhoPays>) {
   const { say } = useWords();
   return (
-    <Radio.Group label={say("quota.pays")} value={value} onChange={(chosen) => change(chosen as WhoPays)}>
-      <Stack gap={6} mt={6}>
-        {whoPaysChoices.map((choice) => (
-          <Radio key={choice} value={choice} label={say(`quota.pays.${choice}`)} />
-        ))}
-      </Stack>
-    </Radio.Group>
+    <RadioField
+      label={say("quota.pays")}
+      values={whoPaysChoices}
+      labelOf={(each) => say(`quota.pays.${each}`)}
+      {...field}
+    />
   );
 }
-
-interface CountInputProps extends Bound<number | undefined> {
-  readonly label: string;
-}
-
-export const CountInput = ({ label, value, change }: CountInputProps) => (
-  <NumberInput
-    label={label}
-    value={value ?? ""}
-    onChange={(typed) => change(typeof typed === "number" ? typed : undefined)}
-    min={0}
-    max={1_000_000}
-    allowDecimal={false}
-  />
-);

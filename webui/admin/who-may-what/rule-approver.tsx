@@ -4,17 +4,13 @@ import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import type { Rule } from "./rule-words.ts";
+import type { Bound } from "../../shared/form.tsx";
 
 export type Approver = Extract<Rule["action"], { do: "approve" }>["approver"];
 
 const kinds = ["class-head", "department-head", "person", "group"] as const;
 
-interface Props {
-  readonly approver: Approver;
-  readonly change: (approver: Approver) => void;
-}
-
-export function ApproverFields({ approver, change }: Props) {
+export function ApproverFields({ value: approver, change }: Bound<Approver>) {
   const { say } = useWords();
   return (
     <>
@@ -23,10 +19,7 @@ export function ApproverFields({ approver, change }: Props) {
         description={say("rule.approver.hint")}
         value={approver.kind}
         data={kinds.map((kind) => ({ value: kind, label: say(`rule.approver.${kind}`) }))}
-        change={(chosen) => {
-          const kind = kinds.find((each) => each === chosen) ?? approver.kind;
-          change(kind === "person" || kind === "group" ? { kind, name: "" } : { kind });
-        }}
+        change={(kind) => change(kind === "person" || kind === "group" ? { kind, name: "" } : { kind })}
       />
       {approver.kind === "person" && (
         <PersonSelect

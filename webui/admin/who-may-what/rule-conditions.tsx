@@ -1,8 +1,8 @@
 // Fields for a print rule's conditions: who prints, what, where and when. A job must match all that are
 // filled in.
-import { MultiSelect, NumberInput, Select, SimpleGrid, TagsInput } from "@mantine/core";
+import { MultiSelect, Select, SimpleGrid, TagsInput } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { TextField } from "../../shared/form.tsx";
+import { type Bound, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
@@ -10,175 +10,118 @@ import { useWords } from "../../shared/words.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { UnitsInput } from "../parts/unit-input.tsx";
 import { type Rule, ruleFormats, ruleSources } from "./rule-words.ts";
+import { bindParts } from "../../shared/fields.ts";
+import { CountInput } from "../parts/count-input.tsx";
 
 const sizes = ["a3", "a4", "a5", "letter"] as const;
 
-interface ConditionsProps {
-  readonly when: Rule["when"];
-  readonly change: (when: Rule["when"]) => void;
-}
+const labels = ["confidential", "none"] as const;
 
-export function RuleConditions({ when, change }: ConditionsProps) {
+type Conditions = Rule["when"];
+
+export function RuleConditions({ value: when, change }: Bound<Conditions>) {
   const { say, printerName } = useWords();
   const { data: printers = [] } = useQuery(printersQuery);
-  const setCondition = <K extends keyof Rule["when"]>(key: K, value: Rule["when"][K] | undefined): void => {
-    const { [key]: _before, ...rest } = when;
-    change(value === undefined ? rest : { ...rest, [key]: value });
-  };
-  const renderCount = (key: "pagesOver" | "colorPagesOver", label: string) => (
-    <NumberInput
-      label={label}
-      value={when[key] ?? ""}
-      onChange={(typed) => setCondition(key, typeof typed === "number" ? typed : undefined)}
-      min={0}
-      max={1_000_000}
-      allowDecimal={false}
-    />
-  );
-  const renderYesNo = (key: "color" | "twoSided", label: string, yes: string, no: string) => (
-    <Select
-      label={label}
-      value={when[key] === undefined ? null : String(when[key])}
-      placeholder={say("rule.any")}
-      clearable
-      data={[
-        { value: "true", label: yes },
-        { value: "false", label: no },
-      ]}
-      onChange={(value) => setCondition(key, value === null ? undefined : value === "true")}
-    />
-  );
+  const bind = bindParts(when, (changed) => change(omitUndefined(changed)));
+  const bindList = (name: "groups" | "departments" | "printers" | "sources") => ({
+    value: [...(when[name] ?? [])],
+    onChange: (list: string[]) => bind(name).change(list.length === 0 ? undefined : list),
+  });
+  const bindAmount = (name: "costOver" | "amountLeftUnder") => ({
+    ...omitUndefined({ first: when[name] }),
+    onAmount: bind(name).change,
+  });
+  const sources = ruleSources.map((value) => ({ value, label: say(`report.source.${value}`) }));
+  const named = printers.map(({ name }) => ({ value: name, label: printerName(name) }));
+  const groups = bindList("groups");
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} spacing="sm">
       <UnitsInput
         kind="group"
         label={say("rule.groups")}
         description=""
-        words={when.groups ?? []}
-        change={(list) => setCondition("groups", list.length === 0 ? undefined : list)}
+        words={groups.value}
+        change={groups.onChange}
       />
-      <TagsInput
-        label={say("rule.departments")}
-        value={[...(when.departments ?? [])]}
-        onChange={(list) => setCondition("departments", list.length === 0 ? undefined : list)}
+      <TagsInput label={say("rule.departments")} {...bindList("departments")} />
+      <CountInput label={say("rule.pages-over")} {...bind("pagesOver")} />
+      <CountInput label={say("rule.color-pages-over")} {...bind("colorPagesOver")} />
+      <OneOrAny
+        label={say("rule.color")}
+        values={[true, false]}
+        labelOf={(isSet) => say(isSet ? "rule.if.color" : "rule.if.black")}
+        {...bind("color")}
       />
-      {renderCount("pagesOver", say("rule.pages-over"))}
-      {renderCount("colorPagesOver", say("rule.color-pages-over"))}
-      {renderYesNo("color", say("rule.color"), say("rule.if.color"), say("rule.if.black"))}
-      {renderYesNo("twoSided", say("rule.sides"), say("rule.if.two-sided"), say("rule.if.one-sided"))}
+      <OneOrAny
+        label={say("rule.sides")}
+        values={[true, false]}
+        labelOf={(isSet) => say(isSet ? "rule.if.two-sided" : "rule.if.one-sided")}
+        {...bind("twoSided")}
+      />
       <TextField
         label={say("rule.title-like")}
         description={say("rule.title-like.hint")}
         value={when.title ?? ""}
-        change={(text) => setCondition("title", text === "" ? undefined : text)}
+        change={(text) => bind("title").change(text || undefined)}
         maxLength={maxLengthOf("PUT /api/v1/rules", "rules.when.title") - "**".length}
       />
-      <MoneyInput
-        label={say("rule.cost-over")}
-        {...omitUndefined({ first: when.costOver })}
-        onAmount={(amount) => setCondition("costOver", amount)}
-      />
-      <Select
-        label={say("rule.size")}
-        placeholder={say("rule.any")}
-        value={when.size ?? null}
-        clearable
-        data={sizes.map((size) => ({
-          value: size,
-          label: size === "letter" ? "Letter" : size.toUpperCase(),
-        }))}
-        onChange={(value) =>
-          setCondition(
-            "size",
-            sizes.find((size) => size === value),
-          )
-        }
-      />
-      <Select
+      <MoneyInput label={say("rule.cost-over")} {...bindAmount("costOver")} />
+      <OneOrAny label={say("rule.size")} values={sizes} labelOf={nameSize} {...bind("size")} />
+      <OneOrAny
         label={say("rule.format")}
-        placeholder={say("rule.any")}
-        value={when.format ?? null}
-        clearable
-        data={ruleFormats.map((format) => ({ value: format, label: say(`report.format.${format}`) }))}
-        onChange={(value) => setCondition("format", value ?? undefined)}
+        values={ruleFormats}
+        labelOf={(format) => say(`report.format.${format}`)}
+        {...bind("format")}
       />
-      <HoursFields when={when} put={(hours) => setCondition("hours", hours)} />
-      <SourceAndQuotaFields when={when} set={setCondition} />
+      <HoursFields {...bind("hours")} />
+      <MultiSelect label={say("rule.sources")} data={sources} {...bindList("sources")} />
+      <OneOrAny
+        label={say("rule.label")}
+        values={labels}
+        labelOf={(label) => say(`rule.if.label.${label}`)}
+        {...bind("label")}
+      />
+      <CountInput label={say("rule.pages-left")} min={1} {...bind("pagesLeftUnder")} />
+      <CountInput label={say("rule.color-pages-left")} min={1} {...bind("colorPagesLeftUnder")} />
+      <MoneyInput label={say("rule.amount-left")} {...bindAmount("amountLeftUnder")} />
       <MultiSelect
         label={say("rule.printers")}
-        value={[...(when.printers ?? [])]}
-        data={printers.map(({ name }) => ({ value: name, label: printerName(name) }))}
+        data={named}
         searchable
         limit={50}
-        onChange={(list) => setCondition("printers", list.length === 0 ? undefined : list)}
+        {...bindList("printers")}
       />
     </SimpleGrid>
   );
 }
 
-interface FieldsProps extends Pick<ConditionsProps, "when"> {
-  readonly set: <K extends keyof Rule["when"]>(key: K, value: Rule["when"][K] | undefined) => void;
+const nameSize = (size: string): string => (size === "letter" ? "Letter" : size.toUpperCase());
+
+interface OneOrAnyProps<Value> {
+  readonly label: string;
+  readonly values: readonly Value[];
+  readonly labelOf: (value: Value) => string;
+  readonly value: string | boolean | undefined;
+  readonly change: (value: NoInfer<Value> | undefined) => void;
 }
 
-const labels = ["confidential", "none"] as const;
-
-/** Fields for how the job arrived, how it is labelled, and what its owner's quotas have left. */
-function SourceAndQuotaFields({ when, set }: FieldsProps) {
+/** A drop-down for a condition that holds for every job while nothing is chosen. */
+function OneOrAny<Value>({ label, values, labelOf, value, change }: OneOrAnyProps<Value>) {
   const { say } = useWords();
-  const renderLeft = (key: "pagesLeftUnder" | "colorPagesLeftUnder", label: string) => (
-    <NumberInput
+  return (
+    <Select
       label={label}
-      value={when[key] ?? ""}
-      onChange={(typed) => set(key, typeof typed === "number" ? typed : undefined)}
-      min={1}
-      max={1_000_000}
-      allowDecimal={false}
+      placeholder={say("rule.any")}
+      value={value?.toString() ?? null}
+      clearable
+      data={values.map((each) => ({ value: String(each), label: labelOf(each) }))}
+      onChange={(chosen) => change(values.find((each) => String(each) === chosen))}
     />
   );
-  return (
-    <>
-      <MultiSelect
-        label={say("rule.sources")}
-        value={[...(when.sources ?? [])]}
-        data={ruleSources.map((source) => ({ value: source, label: say(`report.source.${source}`) }))}
-        onChange={(list) =>
-          set(
-            "sources",
-            list.length === 0 ? undefined : ruleSources.filter((source) => list.includes(source)),
-          )
-        }
-      />
-      <Select
-        label={say("rule.label")}
-        placeholder={say("rule.any")}
-        value={when.label ?? null}
-        clearable
-        data={labels.map((label) => ({ value: label, label: say(`rule.if.label.${label}`) }))}
-        onChange={(value) =>
-          set(
-            "label",
-            labels.find((label) => label === value),
-          )
-        }
-      />
-      {renderLeft("pagesLeftUnder", say("rule.pages-left"))}
-      {renderLeft("colorPagesLeftUnder", say("rule.color-pages-left"))}
-      <MoneyInput
-        label={say("rule.amount-left")}
-        {...omitUndefined({ first: when.amountLeftUnder })}
-        onAmount={(amount) => set("amountLeftUnder", amount)}
-      />
-    </>
-  );
 }
 
-type RuleHours = NonNullable<Rule["when"]["hours"]>;
-
 /** From and to fields for a rule's hours. Clearing either makes the rule apply at any time. */
-function HoursFields({
-  when: { hours },
-  put,
-}: Pick<ConditionsProps, "when"> & { readonly put: (hours: RuleHours | undefined) => void }) {
+function HoursFields({ value: hours, change: put }: Bound<Conditions["hours"]>) {
   const { say } = useWords();
   const renderTime = (field: "from" | "to", label: string) => (
     <TextField

@@ -1,14 +1,14 @@
 // Form for one print rule: its conditions and its action.
-import { Group, NumberInput, Select, Text } from "@mantine/core";
+import { NumberInput, Select, Text } from "@mantine/core";
 import { CheckboxField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { type Bound, Form, SubmitButton, TextField } from "../../shared/form.tsx";
+import { type Bound, Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useQuery } from "@tanstack/react-query";
 import { newIdempotencyKey } from "../../shared/api.ts";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { SelectField } from "../../shared/select-field.tsx";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { type Approver, ApproverFields } from "./rule-approver.tsx";
@@ -62,32 +62,31 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
     ...(rule?.off ? { off: true } : {}),
   };
   return (
-    <Form isReady={draft !== undefined} onSubmit={() => draft && save(draft)}>
+    <Form
+      action={{ isPending: isSaving, error }}
+      isReady={draft !== undefined}
+      onSubmit={() => draft && save(draft)}
+    >
       <TextField
         label={say("rule.title")}
         {...form.bind("title")}
         maxLength={maxLengthOf("PUT /api/v1/rules", "rules.title")}
       />
-      <RuleConditions when={when} change={form.set("when")} />
+      <RuleConditions {...form.bind("when")} />
       <SelectField
         label={say("rule.then")}
         value={kind}
         data={actions.map((each) => ({ value: each, label: say(`rule.do.${each}`) }))}
-        change={(chosen) => {
-          form.setValues({ kind: actions.find((each) => each === chosen) ?? kind, value: "" });
-        }}
+        change={(kind) => form.setValues({ kind, value: "" })}
       />
       <ActionValueInput act={kind} {...form.bind("value")} />
       {kind === "watermark" && (
         <CheckboxField label={say("rule.watermark.diagonal")} {...form.bind("isDiagonal")} />
       )}
-      {kind === "approve" && <ApproverFields approver={approver} change={form.set("approver")} />}
+      {kind === "approve" && <ApproverFields {...form.bind("approver")} />}
       {draft && <Text role="status">{describeRule(words, draft)}</Text>}
       {draft && <RuleTrial rule={draft} />}
-      <ProblemNotice error={error} />
-      <Group>
-        <SubmitButton loading={isSaving}>{say(rule ? "page.save" : "rule.add")}</SubmitButton>
-      </Group>
+      <FormFoot label={say(rule ? "page.save" : "rule.add")} />
     </Form>
   );
 }

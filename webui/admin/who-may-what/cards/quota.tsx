@@ -9,9 +9,10 @@ import { MoneyInput } from "../../../shared/money-input.tsx";
 import { omitUndefined } from "../../../shared/omit-undefined.ts";
 import { useWords, type Words } from "../../../shared/words.tsx";
 import { describeLimits } from "../quota-words.ts";
-import { CountInput, quotaSpans, type WhoPays, WhoPaysChoice } from "../quotas.tsx";
+import { quotaSpans, type WhoPays, WhoPaysChoice } from "../quotas.tsx";
 import type { CardProps, Owner } from "./overview.ts";
 import { Sentence, useAsOpened, Word, WordForm } from "./sentence.tsx";
+import { CountInput } from "../../parts/count-input.tsx";
 
 export function describeOffer({ say }: Words, { offered, pages = 0, color = 0, amount }: QuotaView): string {
   if (!offered) return say("may.quota.cap");
