@@ -32,7 +32,8 @@ test(
       const place = isOnPage ? page.locator(`#${group}`) : page.getByRole("dialog");
       for (const name of ownForms.includes(group) ? [] : names)
         await page.locator(`[data-setting="${name}"]`).waitFor();
-      const text = await place.innerText();
+      await place.waitFor();
+      const text = (await place.allInnerTexts()).join("");
       if (["general", "messages", "library", "paper"].includes(group)) await picture(`settings-${group}`);
       if (at === advancedUrl) continue;
       assert.deepEqual(
@@ -88,7 +89,7 @@ test(
     await box.client.call("PATCH /api/v1/users/{login}", { params, body: { roles: ["auditor"], scope: {} } });
     await signInDirectly(window, box, "ines");
     await page.goto(`${box.ready.http}/admin`);
-    await openConsolePage(page, "Réglages");
+    await openConsolePage(page, "Réglages", "Avancé");
     await page.waitForURL(/admin\/log$/);
   },
 );
