@@ -10,6 +10,7 @@ const roles = ["director"];
 
 test("a cluster with an older box refuses the director's role, and reports mailed to it", async () => {
   await using it = await startFurnishedApi();
+  await signInBrowser(it, "amelie");
   const { world } = it.box;
   world.apply(new Map([[keys.meta, { ...(world.get(keys.meta) as object), level: 3 }]]));
   assert.equal((await changeAmelie(it.socket, { roles })).json.code, "upgrade-under-way");
@@ -21,6 +22,7 @@ test("a cluster with an older box refuses the director's role, and reports maile
 
 test("a site's administrator appoints a director for that site only", async () => {
   await using it = await startFurnishedApi();
+  await signInBrowser(it, "amelie");
   await changeAmelie(it.socket, { site: "lyon" });
   const scope = { sites: ["lyon"] };
   const local = await signInBrowser(it, "lydia", ["administrator"], scope);
