@@ -116,6 +116,7 @@ test("a cashier tops up each customer by card, amount and Enter, and the till's 
     [tills[0]?.held.cash, tills[0]?.ever],
     [500_000, { receipts: customerCount + 1, taken: customerCount * 50_000, back: 50_000 }],
   );
+  await page.getByRole("link", { name: "CDI" }).click();
   await page.getByRole("link", { name: words("admin.page.closings") }).click();
   await page
     .getByText(new RegExp(words("till.act.counted")))

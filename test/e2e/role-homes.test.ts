@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { say } from "../../daemon/words/index.ts";
+import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { mustRequest } from "../daemon/http/lesser-roles/school.ts";
 import { needs } from "../setup/tools.ts";
 import { browserTestMs as timeout, openBrowser, openWindow, password, signInDirectly } from "./browser.ts";
@@ -22,10 +23,8 @@ test("the console says who is not asked which activity pays, and one click has t
 }, async (t) => {
   const { box } = await shared();
   for (const login of ["ann", "ben", "cy"]) await call("POST users", { login, activities: ["choir"] });
-  assert.match(
-    JSON.stringify(await box.quoin("user", "change", "ann", "--activities", "choir,chess")),
-    /ann --asks-activity/,
-  );
+  const change = ["user", "change", "ann", "--activities", "choir,chess", "--data", box.data];
+  assert.match((await runQuoinInProcess(change)).stdout, /ann --asks-activity/);
   const ben = await call("GET users/ben");
   const join = { users: [ben.id], what: { act: "join", kind: "activity", unit: "chess" } };
   assert.match(
@@ -34,7 +33,7 @@ test("the console says who is not asked which activity pays, and one click has t
   );
   await call("POST users/acts", join);
   assert.equal((await call("GET users/ben")).activityUnasked, true);
-  assert.match(JSON.stringify(await call("GET doctor")), /activity-unasked/);
+  assert.match(JSON.stringify(await call("GET findings")), /activity-unasked/);
 
   const { page, picture } = await openConsole(t, box, {}, "/admin/activities");
   const offer = page.getByText("2 personnes ont plusieurs activités");

@@ -7,7 +7,7 @@ import { useWords } from "./words.tsx";
 
 type Props = Omit<TextInputProps, "value" | "onChange" | "defaultValue"> & {
   /** Initial value. */
-  readonly first?: number;
+  readonly first?: number | undefined;
   /**
    * An amount that the form has calculated. It replaces the field's text, and the form passes it until the
    * user types an amount.

@@ -4,7 +4,6 @@ import { Fieldset, SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
 import { copiersQuery } from "./queries.ts";
 
@@ -38,7 +37,7 @@ export function CopierPrices({
             <MoneyInput
               key={name}
               label={say(`admin.price.copier.${name}`)}
-              {...omitUndefined({ first: initial })}
+              first={initial}
               onAmount={(amount) => setPrice(name, amount)}
             />
           );

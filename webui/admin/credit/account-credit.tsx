@@ -7,7 +7,6 @@ import { callApi } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
 import { LastDayInput } from "../parts/credit-origin.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -78,7 +77,7 @@ function CreditForm({ user, act: { kind, amount: first }, close }: Props & { rea
       <MoneyInput
         label={say("admin.credit.amount")}
         description={say(`admin.credit.${kind}.amount`)}
-        {...omitUndefined({ first })}
+        first={first}
         onAmount={(typed = 0) => form.setFieldValue("amount", typed)}
         disabled={book.isPending}
         data-autofocus

@@ -3,9 +3,8 @@ import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import { Link } from "wouter";
 import { useApiAction } from "../../shared/actions.ts";
-import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { ReasonForm } from "../parts/reason-form.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { accountUrl } from "../parts/urls.ts";
@@ -54,6 +53,7 @@ function SuspendedRow({ entry }: { readonly entry: SuspendedRowView }) {
   const isPayment = entry.amount > 0;
   const name = person?.name ?? say("held.unknown");
   const book = useClearing(row, "payer");
+  const writeOff = useClearing(row, "written-off");
   const receipts = receipt === undefined ? [] : [say("held.receipt", { receipt })];
   return (
     <Stack gap="xs" role="group" aria-label={`${amount} · ${name}`}>
@@ -91,29 +91,7 @@ function SuspendedRow({ entry }: { readonly entry: SuspendedRowView }) {
         )}
       </Group>
       <ProblemNotice error={book.error} />
-      {isWritingOff && <WriteOffForm row={row} cancel={() => setWritingOff(false)} />}
+      {isWritingOff && <ReasonForm label={say("suspense.reason")} description={say("suspense.write-off.what")} submit={say("suspense.write-off")} action={writeOff}><Button variant="default" onClick={() => setWritingOff(false)}>{say("page.cancel")}</Button></ReasonForm>}
     </Stack>
-  );
-}
-
-function WriteOffForm({ row, cancel }: { readonly row: string; readonly cancel: () => void }) {
-  const { say } = useWords();
-  const form = useFields({ reason: "" });
-  const reason = form.values.reason.trim();
-  const writeOff = useClearing(row, "written-off");
-  return (
-    <Form action={writeOff} isReady={reason !== ""} onSubmit={() => writeOff.mutate(reason)} gap="xs">
-      <TextField
-        label={say("suspense.reason")}
-        description={say("suspense.write-off.what")}
-        {...form.bind("reason")}
-        autoFocus
-      />
-      <FormFoot label={say("suspense.write-off")} row={{ gap: "xs" }}>
-        <Button variant="default" onClick={cancel}>
-          {say("page.cancel")}
-        </Button>
-      </FormFoot>
-    </Form>
   );
 }

@@ -1,9 +1,9 @@
 // Setup wizard step that turns lists of pupils and staff into accounts and slips, one list after the other.
-import { Anchor, Button, Skeleton, Stack } from "@mantine/core";
+import { Anchor, Button, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Link } from "wouter";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PastImports } from "../lists/import-people.tsx";
 import { ModelListLink, peopleFileTypes } from "../lists/list-reading.tsx";
@@ -31,7 +31,7 @@ export function PeopleStep({ run, choice, isDone, next, back }: StepProps) {
     setOutcome(undefined);
   };
   const nextButton = <Button onClick={next}>{say("first-run.next")}</Button>;
-  if (!school) return error ? <ProblemNotice error={error} /> : <Skeleton h={320} />;
+  if (!school) return <Pending error={error} height={320} />;
   if (outcome) {
     return (
       <WizardStep

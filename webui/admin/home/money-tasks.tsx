@@ -3,18 +3,17 @@
 import { Button } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconArrowBackUp, IconCashRegister } from "@tabler/icons-react";
-import { lazy, Suspense } from "react";
 import { describeDecision } from "../../../daemon/words/refunds.ts";
-import { useAction } from "../../shared/actions.ts";
-import { callApi } from "../../shared/api.ts";
+import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
+import { lazySection } from "../../shared/lazy-section.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./home.module.css";
 import { TaskButton, TaskLine, TaskLink, type TaskOf, useRecent } from "./task-line.tsx";
 
-const ReasonForm = lazy(() => import("./reason-form.tsx").then((file) => ({ default: file.ReasonForm })));
+const ReasonForm = lazySection(() => import("../parts/reason-form.tsx").then((file) => file.ReasonForm), 96);
 
 /**
  * A refund is granted with one click. To refuse it, the operator types an answer for the person who asked.
@@ -23,21 +22,11 @@ export function RefundLine({ task: { reservation, name, pages, amount, reason, a
   const words = useWords();
   const { say, money } = words;
   const [isRefusing, refusal] = useDisclosure(false);
-  const decide = (body: { reason: string } & ({ pages: number } | { amount: 0 })) =>
-    callApi("PUT /api/v1/refund-requests/{reservation}", { params: { reservation }, body });
-  const grant = useAction(() => decide({ pages, reason: say("home.refund.granted") }), {
-    toast: (request) => say("home.refund.done", { name, refund: describeDecision(words, request) }),
-  });
-  const refusalForm = isRefusing && (
-    <Suspense>
-      <ReasonForm
-        label={say("refunds.decide.reason")}
-        submit={say("home.refund.refuse")}
-        send={(answer) => decide({ amount: 0, reason: answer })}
-        done={say("home.refund.refused", { name })}
-      />
-    </Suspense>
-  );
+  const route = "PUT /api/v1/refund-requests/{reservation}";
+  const params = { reservation };
+  const grant = useApiAction(route, { params, body: { pages, reason: say("home.refund.granted") } }, { toast: (request) => say("home.refund.done", { name, refund: describeDecision(words, request) }) });
+  const refuse = useApiAction(route, (answer: string) => ({ params, body: { amount: 0, reason: answer } }), { toast: () => say("home.refund.refused", { name }) });
+  const refusalForm = isRefusing && <ReasonForm label={say("refunds.decide.reason")} submit={say("home.refund.refuse")} action={refuse} />;
   return (
     <TaskLine
       tone="held"
@@ -70,18 +59,8 @@ export function ShortageLine({ task }: TaskOf<"shortage">) {
   const { say, money } = useWords();
   const [isOpen, { toggle }] = useDisclosure(false);
   const mayExplain = usePermissions()("money.correct");
-  const form = isOpen && (
-    <Suspense>
-      <ReasonForm
-        label={say("home.shortage.reason")}
-        submit={say("home.shortage.save")}
-        send={(reason) =>
-          callApi("POST /api/v1/tills/{till}/explanations", { params: { till }, body: { line, reason } })
-        }
-        done={say("home.shortage.done")}
-      />
-    </Suspense>
-  );
+  const explain = useApiAction("POST /api/v1/tills/{till}/explanations", (reason: string) => ({ params: { till }, body: { line, reason } }), { toast: () => say("home.shortage.done") });
+  const form = isOpen && <ReasonForm label={say("home.shortage.reason")} submit={say("home.shortage.save")} action={explain} />;
   return (
     <TaskLine
       tone="held"

@@ -1,12 +1,11 @@
 // The lease on its printer's page.
-import { Anchor, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { Section } from "../parts/section.tsx";
+import { Section, SectionLink } from "../parts/section.tsx";
 import { leaseUrl } from "../parts/urls.ts";
 import { IncludedPages } from "./lease-figures.tsx";
 import { leasesQuery } from "./queries.ts";
@@ -24,9 +23,9 @@ export function LeaseCard({ printer }: { readonly printer: string }) {
       title={say("lease.title")}
       beside={lease && say("lease.until", { day: formatIsoDay(language, lease.ends) })}
       aside={
-        <Anchor component={Link} href={href} fz={13} fw={500}>
+        <SectionLink href={href}>
           {say(lease ? "lease.open" : "lease.add")}
-        </Anchor>
+        </SectionLink>
       }
     >
       {lease ? <IncludedPages lease={lease} /> : <Text c="dimmed">{say("lease.none.hint")}</Text>}

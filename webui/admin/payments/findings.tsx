@@ -148,7 +148,7 @@ function SettlementForm({ finding, onSettled }: FindingProps) {
         <TextField label={say("payments.settle.login")} {...form.bind("login")} />
         <MoneyInput
           label={say("payments.amount")}
-          {...(finding.amount ? { first: finding.amount } : {})}
+          first={finding.amount || undefined}
           onAmount={form.set("amount")}
         />
       </Stack>

@@ -1,11 +1,11 @@
 // Shows what an action on many people would change for whom, before it runs.
-import { Paper, ScrollArea, Skeleton, Stack, Text } from "@mantine/core";
+import { Paper, ScrollArea, Stack, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import type { ActPreview } from "../../../daemon/features/people/routes/user-acts.ts";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import type { Body } from "../../shared/api.ts";
 import { useApi } from "../../shared/queries.ts";
-import { Hint, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
 export type UserAct = Body<"POST /api/v1/users/acts">["what"];
@@ -37,7 +37,7 @@ export function useActPreview(chosen: readonly UserView[], action: UserAct | und
 export function ActPreviewList({ isAsked, preview, error }: PreviewState) {
   const { say } = useWords();
   if (!isAsked) return null;
-  if (!preview) return error ? <ProblemNotice error={error} /> : <Skeleton h={72} />;
+  if (!preview) return <Pending error={error} height={72} />;
   const unchanged = preview.unchanged.map((person) => ({ ...person, sentence: say("acts.preview.same") }));
   const parts = [
     { people: preview.changed, color: "inherit" },

@@ -151,7 +151,7 @@ function UnitTabs({ unit }: Props) {
             may("reports.see") && {
               key: "use",
               label: say("unit.use"),
-              panel: besideFacts(<ReportExcerpt name="users" query={{ [kind]: name }} />),
+              panel: <Stack mt="md"><ReportExcerpt query={{ [kind]: name }} /></Stack>,
             },
           !isSite && {
             key: "limits",

@@ -5,7 +5,6 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { collectOptions, isFinishKind } from "./print-options.ts";
@@ -93,7 +92,7 @@ function AmountFields({ names, labelOf, prices, onChange }: AmountFieldsProps) {
         <MoneyInput
           key={name}
           label={labelOf(name)}
-          {...omitUndefined({ first: initialPrices.get(name) })}
+          first={initialPrices.get(name)}
           onAmount={(amount) => setAmount(name, amount)}
         />
       ))}

@@ -1,11 +1,11 @@
 // The first tab of a printer's page: a drawing with advice on any fault, the supplies, the counter and the
 // history.
-import { Skeleton, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { IconAlertTriangle, IconCheck } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { PrinterView, RecordedAlertView } from "../../../daemon/features/printers/routes/printers.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { LeaseCard } from "../leases/lease-card.tsx";
 import { readingsQuery, tonerQuery } from "../meters/queries.ts";
@@ -42,7 +42,7 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
         {history && <PrinterCounters printer={printer.name} reading={reading} counter={counter} />}
         <LeaseCard printer={printer.name} />
         <Section title={say("printer.history")} beside={jams} aside={history && <JamDays {...history} />}>
-          {!history && (error ? <ProblemNotice error={error} /> : <Skeleton h={96} />)}
+          {!history && (<Pending error={error} height={96} />)}
           {history?.total === 0 && <Text c="dimmed">{say("printer.history.none")}</Text>}
           {history && history.total > 0 && (
             <Timeline name={say("printer.history")} isTight>

@@ -93,7 +93,7 @@ export function SizePrices({
               <MoneyInput
                 key={ink}
                 label={say(`admin.price.${by}.${ink}`)}
-                {...omitUndefined({ first: draft[ink] })}
+                first={draft[ink]}
                 onAmount={(amount) => change({ ...draft, [ink]: amount })}
               />
             ))}

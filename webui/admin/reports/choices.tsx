@@ -1,6 +1,6 @@
 // A report's options other than its period: grouping, user, threshold and filters. All are kept in the URL.
 import { Group, NumberInput, Pill } from "@mantine/core";
-import type { ReportKey, ReportName, ReportView } from "../../../daemon/features/reports/routes/reports.ts";
+import type { ReportKey, ReportName } from "../../../daemon/features/reports/routes/reports.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
@@ -18,8 +18,7 @@ const subjects: readonly Exclude<ReportKey, "source">[] = [
 ];
 const filters = ["department", "printer", "activity", "group", "box", "cause"] as const;
 
-type Cause = NonNullable<ReportView["columns"][number]["cause"]>;
-const causes: readonly Cause[] = ["jam", "paper", "stopped", "supply", "offline"];
+const causes = ["jam", "paper", "stopped", "supply", "offline"] as const;
 
 /** Reports whose grouping the user can choose. */
 const regroupable: ReadonlySet<ReportName> = new Set<ReportName>(["comparison", "savings", "environment"]);
@@ -35,9 +34,8 @@ export function ReportOptions({ name, query, put }: Props) {
   const { say, printerName } = useWords();
   const formatFilterValue = (filter: (typeof filters)[number], value: string): string => {
     if (filter === "printer") return printerName(value);
-    return causes.some((cause) => cause === value) && filter === "cause"
-      ? say(`report.column.alert-${value as Cause}`)
-      : value;
+    const cause = filter === "cause" && causes.find((each) => each === value);
+    return cause ? say(`report.column.alert-${cause}`) : value;
   };
   const activeFilters = filters.filter((filter) => query[filter] !== undefined);
   const hasPerson = name === "statement" || name === "transactions" || query["user"] !== undefined;

@@ -6,7 +6,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, SubmitButton } from "../../shared/form.tsx";
+import { Form, FormFoot } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -163,10 +163,7 @@ function MailForm() {
           <SwitchField label={say("report.mail.heads")} {...form.bind("heads")} />
         </Allowed>
       )}
-      <Group>
-        <SubmitButton>{say("report.mail.add")}</SubmitButton>
-      </Group>
-      <ProblemNotice error={add.error} />
+      <FormFoot label={say("report.mail.add")} />
     </Form>
   );
 }

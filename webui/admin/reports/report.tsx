@@ -136,7 +136,7 @@ function Report({ tab, name, allowed }: ReportProps) {
       </div>
       {!isOverview && <ReportOptions name={name} query={query} put={updateQuery} />}
       {error && <LoadError error={error} />}
-      {needsUser && <EmptyState title={say("report.person.choose")}>{null}</EmptyState>}
+      {needsUser && <EmptyState title={say("report.person.choose")} />}
       {!needsUser && !data && !error && <Skeleton h={320} />}
       {trend && (
         <Trend
@@ -147,7 +147,7 @@ function Report({ tab, name, allowed }: ReportProps) {
         />
       )}
       {isOverview && <ReportOptions name={name} query={query} put={updateQuery} />}
-      {data?.rows.length === 0 && <EmptyState title={say(emptyTextKeyOf(name))}>{null}</EmptyState>}
+      {data?.rows.length === 0 && <EmptyState title={say(emptyTextKeyOf(name))} />}
       {data && data.rows.length > 0 && (
         <ReportTable
           report={data}

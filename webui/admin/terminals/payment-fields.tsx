@@ -86,7 +86,7 @@ function Hoppers({ options: { hoppers = [] }, set }: OptionsProps) {
           <MoneyInput
             label={say("payment-device.hopper.coin", { address: hopper.address })}
             description={say("payment-device.hopper.coin.hint")}
-            {...omitUndefined({ first: coin })}
+            first={coin}
             onAmount={(amount) =>
               set({ hoppers: hoppers.with(index, { ...hopper, ...omitUndefined({ coin: amount }) }) })
             }
@@ -210,7 +210,7 @@ function DispenserFields({ device, readers, options, set }: Props) {
     <>
       <MoneyInput
         label={say("payment-device.price")}
-        {...omitUndefined({ first: options.price })}
+        first={options.price}
         onAmount={(price) => set({ price: price ?? 0 })}
       />
       {!device.simulated && (

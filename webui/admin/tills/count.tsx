@@ -37,7 +37,7 @@ export function DepositForm({ till, close }: Props) {
           label={say(`till.form.${kind}`)}
           first={initialAmounts[kind] ?? 0}
           onAmount={form.set(kind)}
-          {...(i === 0 ? { "data-autofocus": true } : {})}
+          data-autofocus={i === 0 || undefined}
         />
       ))}
       <FormFoot label={say("till.empty.act")} />
@@ -82,7 +82,7 @@ export function CountForm({ till, close }: Props) {
             form.setValues({ amounts: { ...amounts, [kind]: amount } });
             setConfirming(false);
           }}
-          {...(i === 0 ? { "data-autofocus": true } : {})}
+          data-autofocus={i === 0 || undefined}
         />
       ))}
       <MoneyInput

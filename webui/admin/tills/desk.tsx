@@ -155,7 +155,7 @@ function OpeningForm({ till }: { readonly till: TillView }) {
             w={220}
             label={say("till.topped")}
             onAmount={form.set("typedAddition")}
-            {...(typedAddition ? { first: typedAddition } : {})}
+            first={typedAddition || undefined}
           />
         )}
         <div role="status">

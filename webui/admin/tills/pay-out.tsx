@@ -15,41 +15,27 @@ interface Props {
 
 export function PayOutForm({ till, person, done }: Props) {
   const { say, money } = useWords();
-  const form = useFields({
-    amount: Math.min(person.own, person.spendable) as number | undefined,
-    reason: "",
-  });
-  const { amount, reason } = form.values;
+  const most = Math.min(person.own, person.spendable);
+  const form = useFields({ amount: most as number | undefined, reason: "" });
+  const { amount = 0, reason } = form.values;
   const payOut = useApiAction(
     "POST /api/v1/tills/{till}/payouts",
-    (paidAmount: number) => ({
-      params: { till: till.name },
-      body: { login: person.login, amount: paidAmount, reason: reason.trim() },
-    }),
-    ({ receipt, balance }, paidAmount) =>
-      done(
-        say("till.paid-out", {
-          name: person.name,
-          amount: money(paidAmount),
-          balance: money(balance),
-          receipt,
-        }),
-      ),
+    (paid: number) => ({ params: { till: till.name }, body: { login: person.login, amount: paid, reason: reason.trim() } }),
+    ({ receipt, balance }, paid) => done(say("till.paid-out", { name: person.name, amount: money(paid), balance: money(balance), receipt })),
   );
-  const ready = amount !== undefined && amount > 0 && reason.trim() !== "";
   return (
-    <Form action={payOut} isReady={ready} onSubmit={() => ready && payOut.mutate(amount)} gap="sm">
+    <Form action={payOut} isReady={amount > 0 && reason.trim() !== ""} onSubmit={() => payOut.mutate(amount)} gap="sm">
       <Group gap="sm" align="end" wrap="nowrap">
         <MoneyInput
           w={150}
           label={say("admin.credit.amount")}
-          first={Math.min(person.own, person.spendable)}
+          first={most}
           onAmount={form.set("amount")}
           autoFocus
         />
         <TextField flex={1} label={say("admin.credit.reason")} {...form.bind("reason")} />
       </Group>
-      <FormFoot label={say("till.pay-out.act", { amount: money(amount ?? 0) })} size="md" row={false} />
+      <FormFoot label={say("till.pay-out.act", { amount: money(amount) })} size="md" row={false} />
     </Form>
   );
 }

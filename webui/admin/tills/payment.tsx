@@ -10,7 +10,6 @@ import { callApi } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -244,7 +243,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
           onAmount={form.set("amount")}
           disabled={pay.isPending}
           autoFocus
-          {...omitUndefined({ first: preset.first })}
+          first={preset.first}
         />
         {due === undefined &&
           presetAmounts.map((each) => (

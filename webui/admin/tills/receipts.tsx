@@ -9,9 +9,9 @@ import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
+import { ReasonForm } from "../parts/reason-form.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -27,7 +27,7 @@ const maxShown = 8;
 const todayMs = 12 * 60 * 60_000;
 
 export function LastReceipts({ till }: { readonly till: TillView }) {
-  const { say } = useWords();
+  const { say, money } = useWords();
   const may = usePermissions();
   const [issuedReceipt, setIssuedReceipt] = useState<HandedReceiptView>();
   const [receiptToReverse, setReceiptToReverse] = useState<TillReceiptView>();
@@ -51,10 +51,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
   }));
   const undo = useApiAction(
     "POST /api/v1/tills/{till}/reversals",
-    ({ payment, reason }: { payment: string; reason?: string }) => ({
-      params,
-      body: { payment, ...omitUndefined({ reason }) },
-    }),
+    (body: { payment: string; reason?: string }) => ({ params, body }),
     () => setReceiptToReverse(undefined),
   );
   return (
@@ -89,10 +86,7 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
       </Aside>
       <Aside title={say("till.undo")} close={() => setReceiptToReverse(undefined)}>
         {receiptToReverse && (
-          <ReversalForm
-            receipt={receiptToReverse}
-            undo={(reason) => undo.mutate({ payment: receiptToReverse.id, reason })}
-          />
+          <ReasonForm label={say("admin.credit.reason")} description={say("till.undo.counted", { name: receiptToReverse.name, amount: money(receiptToReverse.amount) })} submit={say("till.undo")} action={{ ...undo, mutate: (reason) => undo.mutate({ payment: receiptToReverse.id, reason }) }} />
         )}
       </Aside>
     </Section>
@@ -164,32 +158,6 @@ function ReceiptRow({
         )}
       </Group>
     </div>
-  );
-}
-
-function ReversalForm({
-  receipt,
-  undo,
-}: {
-  readonly receipt: TillReceiptView;
-  readonly undo: (reason: string) => void;
-}) {
-  const { say, money } = useWords();
-  const form = useFields({ reason: "" });
-  const { reason } = form.values;
-  return (
-    <Form isReady={reason.trim() !== ""} onSubmit={() => undo(reason.trim())}>
-      <Text>{say("till.undo.counted", { name: receipt.name, amount: money(receipt.amount) })}</Text>
-      <TextField
-        label={say("admin.credit.reason")}
-        {...form.bind("reason")}
-        maxLength={maxLengthOf("POST /api/v1/tills/{till}/reversals", "reason")}
-        data-autofocus
-      />
-      <Group>
-        <SubmitButton>{say("till.undo")}</SubmitButton>
-      </Group>
-    </Form>
   );
 }
 

@@ -123,7 +123,7 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
           label={say("till.most")}
           description={say("till.most.hint")}
           onAmount={form.set("cashLimit")}
-          {...(till && till.mostHeld > 0 ? { first: till.mostHeld } : {})}
+          first={till?.mostHeld || undefined}
         />
       </SimpleGrid>
       <SwitchField

@@ -11,6 +11,7 @@ import { AddButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
+import { slowPollMs } from "../parts/queries.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -63,7 +64,11 @@ export function BudgetsPage() {
   );
 }
 
-export const useBudgets = () => useApi("GET /api/v1/budgets", { query: { outlook: true } });
+/** More budgets than this are fetched at intervals, instead of after every print. */
+const maxLive = 50;
+const isCostly = (list?: { budgets: unknown[] }): boolean => (list?.budgets.length ?? 0) > maxLive;
+
+export const useBudgets = () => useApi("GET /api/v1/budgets", { query: { outlook: true }, meta: { isCostly }, refetchInterval: slowPollMs });
 
 /** The part of this year's money that a budget has spent. */
 function shareSpent({ balance, outlook }: BudgetView): number {
