@@ -320,7 +320,7 @@ export type Screen =
       readonly login?: string;
       readonly balance?: Money;
     } & Header)
-  | ({ readonly state: "paying"; readonly amount: Money } & Header)
+  | ({ readonly state: "paying"; readonly amount: Money; readonly forCopies?: true } & Header)
   | ({ readonly state: "deleting"; readonly titles: readonly string[]; readonly busy: boolean } & Header)
   | ({ readonly state: "notice"; readonly problem: Problem; readonly jobs: number } & Header)
   | ({ readonly state: "releasing" } & ProgressView & Header)

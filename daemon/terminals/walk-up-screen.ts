@@ -15,7 +15,7 @@ export function buildWalkUpScreen(state: WalkUpState, header: Header): Screen {
       ...defined({ ending: state.ending }),
       person: header.person,
     };
-  if (state.card) return { state: "paying", amount: state.card.amount, ...header };
+  if (state.card) return { state: "paying", amount: state.card.amount, forCopies: true, ...header };
   const paid = state.visit.coins?.amount ?? zero;
   const left = state.visit.copied?.left ?? paid;
   const change = money(Math.min(left, paid));

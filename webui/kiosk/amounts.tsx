@@ -1,4 +1,5 @@
 // How the screens of a visitor show money: labelled amounts, a bar, and what is still to pay for a print.
+import type { ReactNode } from "react";
 import type { Order, SessionState } from "./screens.ts";
 import css from "./kiosk.module.css";
 import look from "./walk-up.module.css";
@@ -31,9 +32,11 @@ interface AmountDueProps {
   readonly missing: NonNullable<Order["missing"]>;
   readonly credit: number;
   readonly slot: NonNullable<SessionState["slot"]>;
+  /** The button that pays by bank card. */
+  readonly children: ReactNode;
 }
 
-export function AmountDue({ missing, credit, slot }: AmountDueProps) {
+export function AmountDue({ missing, credit, slot, children }: AmountDueProps) {
   const wording = useWording();
   const { say, money } = wording;
   return (
@@ -47,7 +50,7 @@ export function AmountDue({ missing, credit, slot }: AmountDueProps) {
       </div>
       <div className={look.plate}>
         <p>{changeSentence(wording, { mono: missing, coins: slot })}</p>
-        <p className={`${css.text} ${look.roomy}`}>{say("photocopy.elsewhere")}</p>
+        {children || <p className={`${css.text} ${look.roomy}`}>{say("photocopy.elsewhere")}</p>}
       </div>
     </div>
   );

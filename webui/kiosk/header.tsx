@@ -25,10 +25,11 @@ export function KioskHeader({
   readonly help: HelpState;
 }) {
   const { say } = useWording();
+  const isCopying = screen.state === "copying" || (screen.state === "paying" && screen.forCopies);
   return (
     <header className={head.head}>
       <EstablishmentLogo />
-      {screen.state === "copying" ? (
+      {isCopying ? (
         <span className={head.who}>{say("photocopy.title")}</span>
       ) : "person" in screen && screen.person !== "" ? (
         <UserSummary screen={isCopierShown(screen) ? { ...screen, copied: undefined } : screen} />
@@ -36,7 +37,7 @@ export function KioskHeader({
         <TerminalSummary view={view} />
       )}
       <div className={head.tools}>
-        {"coins" in screen && screen.state !== "copying" && <CoinReturnButton coins={screen.coins} />}
+        {"coins" in screen && !isCopying && <CoinReturnButton coins={screen.coins} />}
         <HelpToggle state={help} />
         <LanguageButtons />
         {simulation && (

@@ -49,9 +49,13 @@ interface OrderNoticesProps {
 export function OrderNotices({ screen, remarks = [], showRemedies }: OrderNoticesProps) {
   const warnings = listWarnings(screen, useJobWording());
   const { slot, order, cards, credit = 0 } = screen;
-  const hasRoom = screen.state === "list" && screen.jobs === 1 && warnings.length === 1 && !cards;
+  const hasRoom = screen.state === "list" && screen.jobs === 1 && warnings.length === 1;
   if (slot && order?.missing && hasRoom)
-    return <AmountDue missing={order.missing} credit={credit} slot={slot} />;
+    return (
+      <AmountDue missing={order.missing} credit={credit} slot={slot}>
+        {cards && <NextStep order={order} takesCards showRemedies={showRemedies} />}
+      </AmountDue>
+    );
   const sentences = [...new Set([...warnings, ...remarks])];
   return (
     <div className={tiles.notices} role="status">

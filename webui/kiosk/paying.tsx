@@ -2,6 +2,7 @@
 // shown while the card terminal waits. Also contains the screen that returns change to guests.
 import { IconCreditCard } from "@tabler/icons-react";
 import { BackButton, ButtonBar, ContinueButton, Emblem, Heading, ScreenBody, Spinner } from "./controls.tsx";
+import { KeyBar } from "./frame.tsx";
 import css from "./kiosk.module.css";
 import ProblemText from "./problem-text.tsx";
 import type { Problem, ScreenOf } from "./screens.ts";
@@ -49,9 +50,13 @@ export function CardPaymentScreen({ screen }: { readonly screen: ScreenOf<"payin
         <Heading>{say("kiosk.paying")}</Heading>
         <p className={css.figure}>{money(screen.amount)}</p>
       </ScreenBody>
-      <ButtonBar>
-        <BackButton />
-      </ButtonBar>
+      {screen.forCopies ? (
+        <KeyBar badge="*" />
+      ) : (
+        <ButtonBar>
+          <BackButton />
+        </ButtonBar>
+      )}
     </>
   );
 }

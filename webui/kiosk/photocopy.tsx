@@ -39,7 +39,7 @@ export function CopyingScreen({ screen }: CopyingProps) {
           {offer && isUnpaid ? <WaysToPay screen={screen} offer={offer} /> : <Credit screen={screen} />}
         </div>
         {offer && offer.runsOn > 0 && (
-          <p className={`${css.text} ${look.roomy}`}>{depositSentence(wording, offer)}</p>
+          <p className={`${css.text} ${look.roomy} ${look.deposit}`}>{depositSentence(wording, offer)}</p>
         )}
       </div>
       <KeyBar
@@ -141,7 +141,7 @@ function Credit({ screen }: CopyingProps) {
         <p className={css.text}>{say("photocopy.left")}</p>
         <p className={look.sum}>{money(left)}</p>
         <ShareBar part={left} whole={left + spent} />
-        {offer && offer.mono > 0 && (
+        {offer && offer.mono > 0 && pagesAt(offer.mono) > 0 && (
           <p className={`${css.text} ${look.roomy}`}>
             {offer.color
               ? say("photocopy.worth.color", { n: pagesAt(offer.mono), color: pagesAt(offer.color) })

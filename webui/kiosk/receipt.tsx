@@ -48,7 +48,7 @@ function Receipt({ receipt: { number, pages, total, returned, voucher, link }, k
           </div>
         )}
         {kept !== undefined && <p>{say("photocopy.kept", { amount: money(kept) })}</p>}
-        <p className={voucher || kept ? look.roomy : undefined}>{say("photocopy.original")}</p>
+        {pages > 0 && <p className={voucher || kept ? look.roomy : undefined}>{say("photocopy.original")}</p>}
       </div>
       <section className={look.plate}>
         <h2 className={look.name}>{say("photocopy.receipt", { number: String(number) })}</h2>

@@ -8,11 +8,13 @@ const SessionScreen = lazyComponent(() => import("./session-screen.tsx").then((f
   early: true,
 });
 const CopyingScreen = lazyComponent(() => import("./photocopy.tsx").then((file) => file.CopyingScreen));
+const CardPaymentScreen = lazyComponent(() => import("./paying.tsx").then((file) => file.CardPaymentScreen));
 const ReceiptScreen = lazyComponent(() => import("./receipt.tsx").then((file) => file.ReceiptScreen));
 
 export function CurrentScreen({ screen, view }: { readonly screen: KioskScreen; readonly view: KioskView }) {
   if (screen.state === "countdown") return <CurrentScreen screen={screen.under} view={view} />;
   if (screen.state === "copying") return <CopyingScreen screen={screen} />;
+  if (screen.state === "paying" && screen.forCopies) return <CardPaymentScreen screen={screen} />;
   if (screen.state === "receipt") return <ReceiptScreen screen={screen} />;
   return isSignInState(screen) ? (
     <SignInScreen screen={screen} portal={view.portal} />

@@ -26,6 +26,8 @@ const WelcomeScreen = lazyComponent(() => import("./welcome.tsx").then((file) =>
 
 /** The keypad gives way to the welcome screen again when nobody has typed for this long. */
 const keypadMs = 20_000;
+/** Somebody who says that they have a code is asked for it, not for a card. */
+const noDigitsYet: SignInState = { state: "code", digits: 0 };
 
 export function SignInScreen({ screen, portal }: { readonly screen: SignInState; readonly portal: string }) {
   const { state } = screen;
@@ -66,7 +68,7 @@ export function SignInScreen({ screen, portal }: { readonly screen: SignInState;
   return (
     <div className={door.door}>
       <div className={door.aside}>
-        <SignInPrompt screen={screen} />
+        <SignInPrompt screen={wantsKeypad && state === "idle" ? noDigitsYet : screen} />
         {!wantsKeypad && buyCard}
         {typing && <LoginButton label={say(`kiosk.${typing}`)} act={() => setTypingLogin(true)} />}
         {isWaitingForUser &&

@@ -270,7 +270,7 @@ const plainScreens = [
     login: optionalString,
     balance: optionalMoney,
   }),
-  z.object({ ...stateField("paying"), ...person, amount: moneyOut }),
+  z.object({ ...stateField("paying"), ...person, amount: moneyOut, forCopies: optionalFlag }),
   z.object({ ...stateField("deleting"), ...person, titles: z.array(z.string()), busy: z.boolean() }),
   z.object({ ...stateField("notice"), ...person, problem, jobs: z.int() }),
   z.object({ ...stateField("releasing"), ...person, ...progress }),

@@ -130,7 +130,7 @@ async function payForPrint({ box, kiosk, phone: { page }, shows }: Library): Pro
   await page.locator("input[type=file]").first().setInputFiles(file);
   const { code } = await (await page.request.get(new URL("/api/v1/me/visit", box.ready.http).href)).json();
   await kiosk.press(/ai un code/);
-  await shows(/carte|code/, "code");
+  await shows(/code/, "code");
   await pressKeys(box, `${code}#`);
   await kiosk.waitForElement(kiosk.page.getByText(/Insérez/));
   await shows(/document/, "due");
@@ -139,12 +139,29 @@ async function payForPrint({ box, kiosk, phone: { page }, shows }: Library): Pro
   await waitForScreen(box, /Your change €0\.10 €0\.15 stays on your phone/);
 }
 
-test("visitors photocopy with coins, by bank card and by phone, and the last one is asked for coins to print", {
+/** A copier that stops a sheet late asks for a deposit, and says so before the first coin. */
+async function readDeposit({ box, module, kiosk, shows }: Library): Promise<void> {
+  const trial = box.client.call("POST /api/v1/copiers/{copier}/trial", {
+    params: { copier: "library" },
+    body: { part: "stopped", made: 10 },
+  });
+  for (const isOpen of [true, false]) {
+    await waitUntil("the copier's lock", () => module.isOpen() === isOpen);
+    module.pulse(1);
+  }
+  await trial;
+  await kiosk.waitForElement(kiosk.page.getByText(/Caution de 0,15/));
+  await shows(/Vous avez une carte/, "deposit-idle");
+  await kiosk.press(/Photocopier/);
+  await shows(/Photocopier/, "deposit-ways");
+}
+
+test("visitors photocopy with coins, by bank card and by phone, pay for a print, and are told of a deposit", {
   skip: needs("chromium-headless-shell", "socat"),
   timeout: 2 * browserTestMs,
 }, async (t) => {
   const library = await startLibrary(t);
-  for (const visit of [copyWithCoins, copyByCard, copyByPhone, payForPrint]) {
+  for (const visit of [copyWithCoins, copyByCard, copyByPhone, payForPrint, readDeposit]) {
     await visit(library);
     await until("the idle screen", async () => {
       await pressKeys(library.box, "*");
