@@ -26,8 +26,6 @@ const WelcomeScreen = lazyComponent(() => import("./welcome.tsx").then((file) =>
 
 /** The keypad gives way to the welcome screen again when nobody has typed for this long. */
 const keypadMs = 20_000;
-/** Somebody who says that they have a code is asked for it, not for a card. */
-const noDigitsYet: SignInState = { state: "code", digits: 0 };
 
 export function SignInScreen({ screen, portal }: { readonly screen: SignInState; readonly portal: string }) {
   const { state } = screen;
@@ -68,7 +66,7 @@ export function SignInScreen({ screen, portal }: { readonly screen: SignInState;
   return (
     <div className={door.door}>
       <div className={door.aside}>
-        <SignInPrompt screen={wantsKeypad && state === "idle" ? noDigitsYet : screen} />
+        {wantsKeypad && state === "idle" ? <CodeInvitation /> : <SignInPrompt screen={screen} />}
         {!wantsKeypad && buyCard}
         {typing && <LoginButton label={say(`kiosk.${typing}`)} act={() => setTypingLogin(true)} />}
         {isWaitingForUser &&
@@ -122,6 +120,16 @@ function SignInPrompt({ screen }: { readonly screen: SignInState }) {
     default:
       return screen satisfies never;
   }
+}
+
+/** Somebody who says that they have a code is asked for it, not for a card. */
+function CodeInvitation() {
+  const { say } = useWording();
+  return (
+    <div className={door.said}>
+      <h1 className={css.title}>{say("photocopy.type-code")}</h1>
+    </div>
+  );
 }
 
 function LoginButton({ label, act }: { readonly label: string; readonly act: () => void }) {

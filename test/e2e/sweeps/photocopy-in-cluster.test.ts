@@ -1,14 +1,12 @@
 // Tests photocopies without an account at an observer of a real cluster, connected and cut off.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { password } from "../../daemon/http/api-fixture.ts";
 import { startModule } from "../../fakes/io-module.ts";
 import { proxyLinks } from "../../rig/proxies.ts";
-import { Site, until } from "../../rig/site.ts";
+import { Site } from "../../rig/site.ts";
 import { needs } from "../../setup/tools.ts";
-import { ApiBrowser, outcomeOf } from "../api-browser.ts";
 import { furnishBox, hallConfig } from "../box-process.ts";
-import { fetchUser, pressKeys, waitForScreen } from "../hall.ts";
+import { pressKeys, waitForScreen } from "../hall.ts";
 import { addLockedCopier, insertCoin, waitUntil } from "../locked-copier.ts";
 
 test("an observer gives a visitor their change and receipt, and says why it sells no copies while cut off", {
@@ -17,27 +15,15 @@ test("an observer gives a visitor their change and receipt, and says why it sell
 }, async (t) => {
   const module = await startModule();
   t.after(() => module.close());
-  await using site = await Site.start({ boxes: 2, links: proxyLinks(), settings: hallConfig });
+  const settings = `${hallConfig}      - driver: simulated-coins\n`;
+  await using site = await Site.start({ boxes: 2, links: proxyLinks(), settings });
   await site.formCluster(1);
   const [voter, observer] = [site.running(0), site.running(1)];
   await furnishBox(voter, site.printer.uri);
   await addLockedCopier(voter, module);
   await voter.quoin("copier", "set", "library", "--counted-by", "box2");
+  await site.sendWithRetries(0, "PUT", "tills/coins-hall", { box: site.at(1).id, automatic: true });
   await voter.quoin("settings", "set", "visits.open=true");
-  await voter.quoin("user", "change", "amelie", "--administrator");
-  await voter.client.call("PUT /api/v1/users/{login}/password", {
-    params: { login: "amelie" },
-    body: { password },
-  });
-  await voter.quoin("user", "add", "last");
-  await until(() => fetchUser(observer, "last"), "the observer knows the password");
-  const admin = new ApiBrowser(observer);
-  assert.equal(await admin.signIn("amelie"), "done");
-  const added = await admin.send("POST", "terminals/hall/devices", {
-    kind: "cash",
-    driver: "simulated-coins",
-  });
-  assert.equal(outcomeOf(added), "done", added.text);
   // The hoppers' smallest coin is 0.05, so this price leaves a rest for a voucher.
   await voter.quoin("price", "set", "default", "--copier", "mono=0.18");
 

@@ -9,6 +9,7 @@ export const photocopy = {
   "photocopy.size.mono": "{size} black",
   "photocopy.size.color": "{size} colour",
   "photocopy.deposit": "{amount} deposit, returned at the end",
+  "photocopy.type-code": "Type your code",
   "photocopy.change.exact": "Gives change",
   "photocopy.change.partial": "Change in {coin} coins, the rest as a voucher",
   "photocopy.change.none": "No change: you get a voucher",

@@ -12,6 +12,7 @@ export const photocopy: Translation<typeof english> = {
   "photocopy.size.mono": "{size} noir",
   "photocopy.size.color": "{size} couleur",
   "photocopy.deposit": "Caution de {amount}, rendue à la fin",
+  "photocopy.type-code": "Tapez votre code",
   "photocopy.change.exact": "Rend la monnaie",
   "photocopy.change.partial": "Monnaie en pièces de {coin}, le reste en bon",
   "photocopy.change.none": "Pas de monnaie : un bon à la place",
