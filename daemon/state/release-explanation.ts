@@ -253,12 +253,16 @@ export class Rehearsal {
 
 export function listPlacesToPay(state: StateReader): {
   readonly tills: readonly string[];
+  readonly machine?: true;
   readonly online: boolean;
 } {
-  const tills = [...state.scan("/q/till/", { limit: maxNamedTills })].map(({ name, title }) => title ?? name);
+  const all = [...state.scan("/q/till/", { limit: maxNamedTills })];
+  const tills = all.filter(({ automatic }) => !automatic).map(({ name, title }) => title ?? name);
   const online = [...state.scan("/q/contract/")].some(({ offered, mode }) => offered && mode === "live");
   // A box that is cut off credits no payment from the web, and hears of no other box's till.
-  return state.isAlone ? { tills: [], online: false } : { tills, online };
+  return state.isAlone
+    ? { tills: [], online: false }
+    : { tills, online, ...(tills.length < all.length && { machine: true }) };
 }
 
 type Ranges = NonNullable<Ticket["pageRanges"]>;

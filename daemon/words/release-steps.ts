@@ -112,9 +112,14 @@ export function waySentence(language: Language, way: WayOut, currency: string): 
 /** Says where credit can be added. */
 export function whereToPaySentence(
   language: Language,
-  { tills, online }: Pick<Extract<ReleaseChange, { way: "add-credit" }>, "tills" | "online">,
+  {
+    tills,
+    machine,
+    online,
+  }: Pick<Extract<ReleaseChange, { way: "add-credit" }>, "tills" | "machine" | "online">,
 ): string {
   const places = [
+    ...(machine ? [fill(language, "way.place.machine", {})] : []),
     ...tills.map((name) => fill(language, "way.place.till", { name })),
     ...(online ? [fill(language, "way.place.online", {})] : []),
   ];

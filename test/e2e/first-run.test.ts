@@ -376,12 +376,15 @@ test("the first-run wizard resumes after a restart or in another browser, but is
   await heading(one.page, "Who pays?");
   await press(one.page, "Skip this step");
   await press(one.page, "Add one person");
-  await one.page.getByLabel("Name", { exact: true }).fill("Amélie Brunel");
+  await one.page.getByLabel("First name").fill("Amélie");
+  await one.page.getByLabel("Last name").fill("Brunel");
+  await one.page.getByLabel("Opening credit").fill("5");
+  await one.page.getByRole("radio", { name: "Give" }).check();
   await until("the card", async () => {
     await after.quoin("sim", "card", "C0FFEE", "--terminal", "hall");
     return (await one.page.getByText("Card read.").isVisible()) || undefined;
   });
-  await press(one.page, "Add this person");
+  await press(one.page, "Add without a slip");
   await heading(one.page, "Sending mail");
   assert.partialDeepStrictEqual(await after.quoin("user", "show", "amelie.brunel"), {
     cards: 1,

@@ -83,10 +83,13 @@ async function completeSetupAssistant(page: Page, address: string, code: string)
   await picture(page, "prices");
   await press(page, "first-run.next");
   await press(page, "first-run.person.one");
-  await page.getByLabel(text("first-run.person.name"), { exact: true }).fill("Amélie Brunel");
-  await page.getByLabel(text("first-run.person.login"), { exact: true }).fill("amelie");
+  await page.getByLabel(text("import.field.firstName"), { exact: true }).fill("Amélie");
+  await page.getByLabel(text("import.field.lastName"), { exact: true }).fill("Brunel");
+  await page.getByLabel(text("admin.accounts.first-credit")).fill("5");
+  await page.getByRole("radio", { name: text("origin.offered") }).check();
+  await page.getByLabel(text("sign-in.login"), { exact: true }).fill("amelie");
   await picture(page, "person");
-  await press(page, "first-run.person.add");
+  await press(page, "admin.accounts.add.without");
   await page.getByRole("heading", { level: 1, name: text("first-run.mail") }).waitFor();
   await press(page, "first-run.skip");
   await page.getByRole("heading", { level: 1, name: text("first-run.ready") }).waitFor();

@@ -27,7 +27,13 @@ const WelcomeScreen = lazyComponent(() => import("./welcome.tsx").then((file) =>
 /** The keypad gives way to the welcome screen again when nobody has typed for this long. */
 const keypadMs = 20_000;
 
-export function SignInScreen({ screen, portal }: { readonly screen: SignInState; readonly portal: string }) {
+interface PromptProps {
+  readonly screen: SignInState;
+  /** Whether the keypad also takes the number of a library card. */
+  readonly libraryCards: boolean;
+}
+
+export function SignInScreen({ screen, portal, libraryCards }: PromptProps & { readonly portal: string }) {
   const { state } = screen;
   const { say } = useWording();
   const [isTypingLogin, setTypingLogin] = useState(false);
@@ -56,6 +62,7 @@ export function SignInScreen({ screen, portal }: { readonly screen: SignInState;
       <WelcomeScreen
         offer={screen.photocopy}
         portal={portal}
+        libraryCards={libraryCards}
         buyCard={buyCard}
         showKeypad={() => setWantsKeypad(true)}
       >
@@ -66,7 +73,7 @@ export function SignInScreen({ screen, portal }: { readonly screen: SignInState;
   return (
     <div className={door.door}>
       <div className={door.aside}>
-        {wantsKeypad && state === "idle" ? <CodeInvitation /> : <SignInPrompt screen={screen} />}
+        {wantsKeypad && state === "idle" ? <CodeInvitation libraryCards={libraryCards} /> : <SignInPrompt screen={screen} libraryCards={libraryCards} />}
         {!wantsKeypad && buyCard}
         {typing && <LoginButton label={say(`kiosk.${typing}`)} act={() => setTypingLogin(true)} />}
         {isWaitingForUser &&
@@ -85,14 +92,18 @@ export function SignInScreen({ screen, portal }: { readonly screen: SignInState;
   );
 }
 
-function SignInPrompt({ screen }: { readonly screen: SignInState }) {
+function SignInPrompt({ screen, libraryCards }: PromptProps) {
   const { say } = useWording();
   switch (screen.state) {
     case "idle":
-      return <Invitation screen={screen} />;
+      return <Invitation screen={screen} libraryCards={libraryCards} />;
     case "identify":
       return (
-        <Invitation screen={screen} notice={say("kiosk.queue", { queue: sanitizeText(screen.queue) })} />
+        <Invitation
+          screen={screen}
+          libraryCards={libraryCards}
+          notice={say("kiosk.queue", { queue: sanitizeText(screen.queue) })}
+        />
       );
     case "code":
       return <DigitEntry title={say("kiosk.code")} digits={screen.digits} />;
@@ -142,8 +153,9 @@ function LoginButton({ label, act }: { readonly label: string; readonly act: () 
 
 function Invitation({
   screen,
+  libraryCards,
   notice,
-}: {
+}: PromptProps & {
   readonly screen: ScreenOf<"idle" | "identify">;
   readonly notice?: string;
 }) {
@@ -153,7 +165,7 @@ function Invitation({
       <Emblem icon={IconId} />
       <EstablishmentName />
       <h1 className={door.invitation}>
-        {say("kiosk.card")} <small>{say("kiosk.card.or")}</small>
+        {say("kiosk.card")} <small>{say(libraryCards ? "kiosk.card.or-number" : "kiosk.card.or")}</small>
       </h1>
       {notice !== undefined && <p className={css.text}>{notice}</p>}
       {screen.state === "idle" && screen.cutOff && (

@@ -16,13 +16,21 @@ import { useWording } from "./wording.ts";
 interface WelcomeProps {
   readonly offer: NonNullable<ScreenOf<"idle">["photocopy"]>;
   readonly portal: string;
+  readonly libraryCards: boolean;
   readonly showKeypad: () => void;
   readonly buyCard: ReactNode;
   /** Notices about the printers. */
   readonly children: ReactNode;
 }
 
-export default function WelcomeScreen({ offer, portal, showKeypad, buyCard, children }: WelcomeProps) {
+export default function WelcomeScreen({
+  offer,
+  portal,
+  libraryCards,
+  showKeypad,
+  buyCard,
+  children,
+}: WelcomeProps) {
   const wording = useWording();
   const { say, money } = wording;
   const press = usePress();
@@ -38,7 +46,9 @@ export default function WelcomeScreen({ offer, portal, showKeypad, buyCard, chil
         <TouchButton className={look.plate} onClick={showKeypad}>
           <img src={keypad} alt="" />
           <span className={look.name}>{say("photocopy.have-code")}</span>{" "}
-          <span className={css.text}>{say("photocopy.have-code.hint")}</span>
+          <span className={css.text}>
+            {say(libraryCards ? "photocopy.have-code.or-card" : "photocopy.have-code.hint")}
+          </span>
         </TouchButton>
         <div className={look.plate} data-bare>
           <QrCode

@@ -51,6 +51,8 @@ export type ReleaseChange =
       readonly way: "add-credit";
       readonly missing: Money;
       readonly tills: readonly string[];
+      /** Set if a terminal takes coins or bank cards. */
+      readonly machine?: true;
       readonly online: boolean;
     };
 

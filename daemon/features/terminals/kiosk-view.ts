@@ -32,6 +32,7 @@ export async function buildKioskView(
     printers: listTerminalPrinters(context, name),
     printerTitles: printerTitles(context),
     ...(localQueue ? { uri: printAddress(ipps ?? ipp, localQueue.name) } : {}),
+    ...(context.config.library.url !== undefined && { libraryCards: true }),
     portal: buildPortalUrl(context, terminal.printers),
     simulated,
     hasKeypad: !simulated && devices.some(({ kind, state }) => kind === "keypad" && state === "ready"),

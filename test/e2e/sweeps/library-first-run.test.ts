@@ -1,15 +1,16 @@
-// Walks a librarian from an empty box to a library in which visitors photocopy and patrons send from home. An act
-// is a press, a filled field or an opened address.
+// Walks from an empty box to a visitor who has photocopied with coins and a patron who has printed from home. An act
+// is a press, a filled field, a typed number or an opened address. Coins and the copier's own button are not counted.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sipAccount, startLibrarySystem } from "../../../daemon/demo/library-system.ts";
 import { buildDemoPdf } from "../../../daemon/demo/documents.ts";
 import { say } from "../../../daemon/words/index.ts";
-import { fetchHeldJobs } from "../hall.ts";
-import { startModule } from "../../fakes/io-module.ts";
+import type { Page } from "playwright-core";
+import { waitUntil } from "../locked-copier.ts";
+import { type FakeIoModule, startModule } from "../../fakes/io-module.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
 import { needs } from "../../setup/tools.ts";
-import { newDirectory, removeDirectory, startBoxProcess, until } from "../box-process.ts";
+import { newDirectory, removeDirectory, startBoxProcess, type TestBox, until } from "../box-process.ts";
 import {
   openBrowser,
   openWindow,
@@ -29,7 +30,13 @@ function countActs({ page, picture, assertAccessible }: Window) {
       await done;
       hand.acts++;
     },
-    press: (name: string): Promise<void> => hand.act(page.getByRole("button", { name, exact: true }).click()),
+    async press(name: string | RegExp): Promise<void> {
+      const button = page.getByRole("button", { name, exact: true });
+      await button.click({ trial: true });
+      // A terminal ignores a touch just after its screen has changed.
+      await page.locator("[data-settling=true]").waitFor({ state: "detached" });
+      await hand.act(button.click());
+    },
     fill: (label: string | RegExp, text: string): Promise<void> =>
       hand.act(page.getByLabel(label).first().fill(text)),
     see: (name: string): Promise<void> => page.getByRole("heading", { name }).waitFor(),
@@ -44,12 +51,11 @@ function countActs({ page, picture, assertAccessible }: Window) {
   return hand;
 }
 
-async function setUpPrinting(
-  { page, act, fill, press, see, show }: ReturnType<typeof countActs>,
-  printer: string,
-): Promise<void> {
+type Hand = ReturnType<typeof countActs>;
+
+async function setUpPrinting({ page, act, fill, press, see, show }: Hand, printer: string): Promise<void> {
   await fill("Votre nom", "Odile Varenne");
-  await fill("Identifiant", "odile");
+  assert.equal(await page.getByLabel("Identifiant").inputValue(), "odile.varenne");
   await fill(/Mot de passe, 8/, password);
   await press("Commencer");
   await press("J'ai noté le code");
@@ -59,13 +65,94 @@ async function setUpPrinting(
   await press("Continuer");
   await fill("Nom ou adresse de l'imprimante", printer);
   await press("Chercher");
-  await press("Ajouter cette imprimante");
-  await press("Continuer");
+  await press("Ajouter et continuer");
   await see("Vos prix");
   await press("Continuer");
 }
 
-test("a librarian sets up patrons and photocopies with coins in at most 35 acts", {
+async function setUpCopier({ page, fill, press, show }: Hand, module: FakeIoModule): Promise<void> {
+  await fill("Adresse du module", module.address);
+  await show("copier");
+  await press("Installer et essayer");
+  for (const [request, pages] of [
+    ["trois copies noires", 3],
+    ["dix copies", 1],
+  ] as const) {
+    await page.getByRole("status").filter({ hasText: request }).waitFor();
+    await waitUntil("the open copier", () => module.isOpen());
+    module.pulse(pages);
+  }
+}
+
+const findTerminal = async ({ client }: TestBox) =>
+  (await client.call("GET /api/v1/terminals", {})).terminals[0] ?? assert.fail("no terminal");
+
+async function dropCoin(box: TestBox, amount: number): Promise<void> {
+  const params = { terminal: (await findTerminal(box)).name };
+  await until("the slot", () =>
+    box.client
+      .call("POST /api/v1/terminals/{terminal}/coins", { params, body: { amount } })
+      .catch(() => undefined),
+  );
+}
+
+async function photocopy({ page, press, see }: Hand, box: TestBox, module: FakeIoModule): Promise<void> {
+  await press(/^Photocopier/);
+  await dropCoin(box, 10_000);
+  await waitUntil("the copier to open for black and colour", () => module.isOpen(0) && module.isOpen(1));
+  module.pulse(6);
+  module.pulse(1, 1);
+  await press(/^Quitter.*0,50/);
+  await see("Reprenez votre monnaie");
+  await page.getByText("7 pages").waitFor();
+}
+
+async function sendFromHome({ page, act, fill, press }: Hand, address: string): Promise<void> {
+  await act(page.goto(address));
+  await fill("Identifiant", patron.barcode);
+  await fill("Mot de passe", patron.pin);
+  await press("Se connecter");
+  const buffer = Buffer.from(buildDemoPdf([{ heading: "CV", lines: [] }]));
+  await act(
+    page
+      .locator("[type=file]")
+      .first()
+      .setInputFiles({ name: "CV.pdf", mimeType: "application/pdf", buffer }),
+  );
+  await page.getByText(/borne de paiement/).waitFor();
+}
+
+async function typeDigits(page: Page, digits: string): Promise<void> {
+  await page.locator("[data-settling=false]").waitFor();
+  for (const name of digits) await page.getByRole("button", { name, exact: true }).click();
+}
+
+async function release({ page, act, press, see }: Hand, box: TestBox): Promise<void> {
+  await press(/numéro de carte/);
+  await act(typeDigits(page, patron.barcode));
+  await press("Valider");
+  await see("PIN");
+  await act(typeDigits(page, patron.pin));
+  await press("Valider");
+  await page
+    .getByText(/Insérez/)
+    .first()
+    .waitFor();
+  await dropCoin(box, 500);
+  await press(/^Imprimer/);
+}
+
+async function assertStepNeedsCoins(box: TestBox): Promise<void> {
+  const { name: terminal, devices } = await findTerminal(box);
+  const device = devices[0]?.name.split("/")[1] ?? "";
+  await box.client.call("DELETE /api/v1/terminals/{terminal}/devices/{device}", {
+    params: { terminal, device },
+  });
+  const { steps } = await box.client.call("GET /api/v1/first-run/steps", {});
+  assert.equal(steps.find(({ step }) => step === "photocopy")?.state, "waiting");
+}
+
+test("a new library has sold a photocopy and a patron's print after at most 35 acts", {
   skip: needs("chromium-headless-shell", "pdftoppm"),
   timeout,
 }, async (t) => {
@@ -88,42 +175,30 @@ test("a librarian sets up patrons and photocopies with coins in at most 35 acts"
   await fill("Mot de passe SIP2", sipAccount.password);
   await show("patrons");
   await press("Enregistrer");
-  await fill("Adresse du module", module.address);
-  await show("copier");
-  await press("Ajouter un copieur");
-  for (const [button, pages] of [
-    ["Compter trois copies", 3],
-    ["Tester le verrou", 1],
-  ] as const) {
-    await press(button);
-    await until("the open copier", async () => module.isOpen() || undefined);
-    module.pulse(pages);
-    await page.getByRole("status").filter({ hasText: "maintenant" }).waitFor({ state: "hidden" });
-  }
-  await press("Ajouter un monnayeur");
-  await press("Ajouter l'appareil");
-  await press("Lier un écran");
-  const kiosk = await openWindow(t, browser, { size: sizes.desk });
-  await act(kiosk.page.goto(await page.getByLabel("Adresse de l'écran").first().inputValue()));
+  await setUpCopier(librarian, module);
+  const tablet = countActs(await openWindow(t, browser, { size: sizes.kiosk }));
+  await tablet.page.addInitScript("localStorage.setItem('quoin-simulation', 'no')");
+  await act(tablet.page.goto(await page.getByLabel("Adresse de l'écran").first().inputValue()));
   await show("photocopy");
   await press("Continuer");
-  await see("L'envoi des e-mails");
-  await press("Passer cette étape");
   await see("Imprimez un essai");
   await show("ready");
   await press(say("fr", "first-run.finish"));
-  t.diagnostic(`${librarian.acts} acts`);
-  assert.ok(librarian.acts <= 35);
 
   const home = countActs(await openWindow(t, browser, { size: sizes.desk }));
-  await home.page.goto(new URL("/my", page.url()).href);
-  await home.page.locator("[autocomplete~=username]").fill(patron.barcode);
-  await home.page.locator("[type=password]").fill(patron.pin);
-  await home.press(say("fr", "sign-in.enter"));
-  const buffer = Buffer.from(buildDemoPdf([{ heading: "CV", lines: [] }]));
-  await home.page
-    .locator("[type=file]")
-    .first()
-    .setInputFiles({ name: "CV.pdf", mimeType: "application/pdf", buffer });
-  await until("the price", async () => (await fetchHeldJobs(box))[0]?.price);
+  await photocopy(tablet, box, module);
+  assert.equal(tablet.acts, 2);
+  await sendFromHome(home, box.ready.http);
+  // This stands for the patron's way to the library, during which the visitor's receipt leaves the screen.
+  await tablet.page.getByRole("button", { name: "Quitter" }).click();
+  await release(tablet, box);
+  await waitUntil("the patron's page", () => printer.paper.length === 1);
+  t.diagnostic(
+    `${librarian.acts} acts of the librarian, ${home.acts} at home, ${tablet.acts} at the terminal`,
+  );
+  assert.ok(librarian.acts + home.acts + tablet.acts <= 35);
+
+  await page.goto(new URL("/admin/reports/takings", box.ready.http).href);
+  await page.getByRole("row", { name: /Monnayeur.*Espèces 0,55\s€ 1,05\s€ 0,50\s€ 2/ }).waitFor();
+  await assertStepNeedsCoins(box);
 });

@@ -11,7 +11,7 @@ import { Aside } from "../parts/drawer.tsx";
 import { RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload } from "../parts/list-upload.tsx";
 import { SlipsForm, SlipsGiven } from "../parts/slips-form.tsx";
-import { OnePersonForm } from "./one-person.tsx";
+import { AddAccountForm } from "../people/add-account.tsx";
 import { schoolQuery } from "./school.ts";
 import { type ListOutcome, SchoolList } from "./school-list.tsx";
 import classes from "./step.module.css";
@@ -86,7 +86,7 @@ export function PeopleStep({ run, choice, isDone, next, back }: StepProps) {
         </Stack>
       </div>
       <Aside title={say("first-run.person.one")} opened={isAddingOne} close={() => setAddingOne(false)}>
-        {isAddingOne && <OnePersonForm reader={run.reader} done={next} />}
+        {isAddingOne && <AddAccountForm reader={run.reader} done={next} />}
       </Aside>
     </WizardStep>
   );

@@ -9,14 +9,13 @@ import { callApi } from "../../shared/api.ts";
 import { CheckboxField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { Link } from "wouter";
+import { useState } from "react";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { hostOf } from "../copiers/copier-form.tsx";
 import { CopierTrial } from "../copiers/copier-trial.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { printersQuery } from "../parts/queries.ts";
-import { copierUrl } from "../parts/urls.ts";
 import { useConnections } from "../terminals/add-payment-device.tsx";
 import { placesQuery } from "../terminals/queries.ts";
 import { TerminalScreens } from "../terminals/screens.tsx";
@@ -65,26 +64,26 @@ function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: 
   const { say, printerName } = useWords();
   const [port, another] = useConnections("cash") ?? [];
   const acceptor = another || terminal.devices.some(({ kind }) => kind === "cash") ? undefined : port;
-  const form = useFields({ module: "", color, coins: true });
+  const form = useFields({ module: copier?.module ?? "", color: copier ? copier.profile === "two-lines" : color, coins: true });
+  const [isCorrecting, setCorrecting] = useState(false);
   const install = useAction(async () => {
     await callApi("PUT /api/v1/copiers/{copier}", {
-      params: { copier: name },
+      params: { copier: copier?.name ?? name },
       body: {
-        printer: name,
-        address: hostOf(uri),
-        terminal: terminal.name,
+        ...(!copier && { printer: name, address: hostOf(uri), terminal: terminal.name }),
         interface: "coin-box",
         module: form.values.module.trim(),
         profile: form.values.color ? "two-lines" : "one-line",
       },
     });
+    setCorrecting(false);
     if (acceptor && form.values.coins)
       await callApi("POST /api/v1/terminals/{terminal}/devices", {
         params: { terminal: terminal.name },
         body: { ...acceptor.body, kind: "cash" },
       });
   });
-  if (!copier || install.isPending)
+  if (!copier || isCorrecting || install.isPending)
     return (
       <Form action={install} maw={560}>
         <TextField
@@ -112,7 +111,7 @@ function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: 
     <SimpleGrid cols={{ base: 1, md: 2 }} spacing="xl">
       <Stack gap={0} mt="xl">
         <CopierTrial copier={copier} startsAtOnce={!install.isIdle} />
-        <Anchor component={Link} href={copierUrl(copier.name)} size="sm">
+        <Anchor component="button" ta="left" onClick={() => setCorrecting(true)} size="sm">
           {say("first-run.photocopy.copier.change")}
         </Anchor>
         {!terminal.devices.some(({ payment }) => payment) && <ProblemNotice error={install.error} />}

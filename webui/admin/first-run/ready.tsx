@@ -2,11 +2,13 @@
 // remain.
 import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { Link } from "wouter";
 import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
+import { isWalkIn } from "../../../daemon/words/place-kinds.ts";
+import { establishmentQuery } from "../../shared/establishment-query.ts";
 import Code from "../../shared/qr-code.tsx";
 import { useSession } from "../../shared/session.tsx";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
@@ -71,11 +73,13 @@ export function ReadyStep({ run, next, back }: StepProps) {
   );
 }
 
-/** Asks whether the box's clock is right. The box compares it with the browser's before it trusts it. */
+/** Has the box compare its clock with the browser's, and asks only if they differ. */
 function ClockQuestion({ now }: { readonly now: number }) {
   const { say, date } = useWords();
   const [isSetting, setSetting] = useState(false);
   const confirmTime = useApiAction("POST /api/v1/clock/confirmation", () => ({ body: { now: Date.now() } }));
+  useEffect(() => confirmTime.mutate(), [confirmTime.mutate]);
+  if (!confirmTime.isError) return null;
   return (
     <Section isBare title={say("time.now")}>
       <Text>{say("first-run.ready.no-time", { time: date(now) })}</Text>
@@ -101,7 +105,8 @@ interface InstructionsProps {
 
 function PrintingInstructions({ status, uri, reader }: InstructionsProps) {
   const { say } = useWords();
-  const page = status.https ?? status.http;
+  const { data: place } = useQuery(establishmentQuery);
+  const page = place?.publicAddress ?? status.https ?? status.http;
   return (
     <Group wrap="nowrap" align="flex-start">
       <Code className={classes.code} text={page} label={say("first-run.code", { uri: page })} />
@@ -110,6 +115,11 @@ function PrintingInstructions({ status, uri, reader }: InstructionsProps) {
         <Text className="figures" fw={550} style={{ overflowWrap: "anywhere" }}>
           {page}
         </Text>
+        {place && isWalkIn(place.kind) && !place.publicAddress && (
+          <Anchor component={Link} href="/admin/establishment" size="sm">
+            {say("first-run.how.outside")}
+          </Anchor>
+        )}
         <Text mt="xs">{say("first-run.how.queue")}</Text>
         <Text className="figures" fw={550} style={{ overflowWrap: "anywhere" }}>
           {uri}

@@ -17,7 +17,14 @@ import { accountUrl } from "../parts/urls.ts";
 import { IdentityFields, RareFields } from "./newcomer-fields.tsx";
 import { addNewcomer, emptyNewcomer } from "./newcomer.ts";
 
-export function AddAccountForm() {
+interface Props {
+  /** The terminal whose reader fills in the card. */
+  readonly reader?: string | undefined;
+  /** Called instead of opening the person's page. */
+  readonly done?: () => void;
+}
+
+export function AddAccountForm({ reader, done }: Props) {
   const { say } = useWords();
   const [, navigate] = useLocation();
   const showToast = useToast();
@@ -43,9 +50,11 @@ export function AddAccountForm() {
   };
   const create = useAction(add, (user, withSlip) => {
     if (!user) return form.setFieldError("last", say("admin.accounts.add.no-login"));
-    navigate(accountUrl(user.login));
+    if (done) done();
+    else navigate(accountUrl(user.login));
     if (withSlip) showToast({ sentence: say("admin.accounts.add.slip", { name: user.name }) });
   });
+  const rareFields = <RareFields form={form} isAdded={added !== undefined} reader={reader} />;
   return (
     <Form
       action={create}
@@ -53,9 +62,7 @@ export function AddAccountForm() {
       onSubmit={() => create.mutate(true)}
     >
       <IdentityFields form={form} isAdded={added !== undefined} />
-      <AdvancedSection>
-        <RareFields form={form} isAdded={added !== undefined} />
-      </AdvancedSection>
+      {done ? rareFields : <AdvancedSection>{rareFields}</AdvancedSection>}
       {create.error && added && (
         <Text role="status">{say("admin.accounts.added-partly", { login: added.name })}</Text>
       )}

@@ -13,6 +13,7 @@ import { CreditOriginInput, newCreditOrigins } from "../parts/credit-origin.tsx"
 import { useSchoolGroups } from "../parts/school-groups.ts";
 import { UnitInput, UnitsInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
+import { CardInput } from "./card-input.tsx";
 import { findKind, type Newcomer, toProposalQuery } from "./newcomer.ts";
 
 interface Props {
@@ -99,7 +100,7 @@ export function IdentityFields({ form, isAdded }: Props) {
   );
 }
 
-export function RareFields({ form, isAdded }: Props) {
+export function RareFields({ form, isAdded, reader }: Props & { readonly reader: string | undefined }) {
   const { say } = useWords();
   const { groups, code, credit = 0, limited } = form.values;
   return (
@@ -119,13 +120,7 @@ export function RareFields({ form, isAdded }: Props) {
         disabled={isAdded}
       />
       <SimpleGrid cols={{ base: 1, xs: 2 }}>
-        <TextField
-          label={say("admin.secrets.card")}
-          maxLength={maxLengthOf("POST /api/v1/users/{login}/cards", "number")}
-          autoComplete="off"
-          spellCheck={false}
-          {...form.bind("card")}
-        />
+        <CardInput reader={reader} {...form.bind("card")} />
         <TextField
           label={say("person.secret.code")}
           value={code}

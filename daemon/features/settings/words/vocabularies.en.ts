@@ -111,5 +111,11 @@ export const vocabularies = {
   "kiosk.card.or@shop": "or tap your card",
   "approval.kind.school-year@school": "Start a school year",
   "first-run.ready.all@library": "Setup is complete.",
+  "first-run.how.portal@library":
+    "People send documents on this page, with their library card or without an account.",
+  "first-run.how.portal@shop": "Your customers send their documents on this page.",
+  "first-run.ready.no-reader@library": "They then print from that page, or at the screen beside the printer.",
+  "first-run.prices.page.hint@library": "It also applies to photocopies. A3 prints start at twice the price.",
+  "first-run.prices.page.hint@shop": "It also applies to photocopies. A3 prints start at twice the price.",
   "first-run.ready.all@shop": "Setup is complete.",
 } as const;

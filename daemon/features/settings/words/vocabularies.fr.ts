@@ -114,5 +114,14 @@ export const vocabularies: Translation<typeof english> = {
   "kiosk.card.or@shop": "ou présentez votre carte",
   "approval.kind.school-year@school": "Faire la rentrée",
   "first-run.ready.all@library": "L'installation est terminée.",
+  "first-run.how.portal@library":
+    "Chacun envoie ses documents sur cette page, avec sa carte de bibliothèque ou sans compte.",
+  "first-run.how.portal@shop": "Vos clients envoient leurs documents sur cette page.",
+  "first-run.ready.no-reader@library":
+    "On imprime ensuite depuis cette page, ou sur l'écran près de l'imprimante.",
+  "first-run.prices.page.hint@library":
+    "Il vaut aussi pour les photocopies. Au départ, l'A3 imprimé coûte le double.",
+  "first-run.prices.page.hint@shop":
+    "Il vaut aussi pour les photocopies. Au départ, l'A3 imprimé coûte le double.",
   "first-run.ready.all@shop": "L'installation est terminée.",
 };

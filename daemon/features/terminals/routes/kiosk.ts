@@ -61,6 +61,8 @@ export const kioskView = z
      * preselects that printer and includes a code that changes every few minutes.
      */
     portal: z.string(),
+    /** Set if the number of a library card can be typed like a code. */
+    libraryCards: z.literal(true).exactOptional(),
     /** The terminal has a simulated reader, so the page shows the demo controls. */
     simulated: z.boolean(),
     /** A real keypad is plugged in, so the page shows which key does the same as each button. */

@@ -55,6 +55,8 @@ export const photocopy = {
   "photocopy.have-code.hint": "Print what I sent",
   "photocopy.no-code": "No code?",
   "photocopy.no-code.hint": "Scan to send a document",
+  "photocopy.have-code.or-card": "Or a card number",
+  "kiosk.card.or-number": "or type its number or a code",
   "photocopy.have-card": "Have a card? Hold it to the reader.",
   "photocopy.open": "Open the copier",
   "photocopy.print-instead": "Print a document instead",

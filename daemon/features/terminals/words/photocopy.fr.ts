@@ -58,6 +58,8 @@ export const photocopy: Translation<typeof english> = {
   "photocopy.have-code.hint": "Imprimer ce que j'ai envoyé",
   "photocopy.no-code": "Pas de code ?",
   "photocopy.no-code.hint": "Scannez pour envoyer un document",
+  "photocopy.have-code.or-card": "Ou un numéro de carte",
+  "kiosk.card.or-number": "ou tapez numéro ou code",
   "photocopy.have-card": "Vous avez une carte ? Présentez-la.",
   "photocopy.open": "Ouvrir le copieur",
   "photocopy.print-instead": "Imprimer plutôt un document",

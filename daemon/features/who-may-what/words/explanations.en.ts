@@ -59,6 +59,7 @@ export const explanations = {
   "way.own-credit": "Pay with my credit",
   "way.other-payer": "Charge {payer}",
   "way.place.till": "at “{name}”",
+  "way.place.machine": "on site at the pay station",
   "way.place.online": "in the portal",
   "way.where": "You can add credit {places}.",
   "way.ask-for-credit": "Ask for credit at the front desk.",

@@ -62,6 +62,7 @@ export const explanations: Translation<typeof english> = {
   "way.own-credit": "Payer avec mon crédit",
   "way.other-payer": "Faire payer {payer}",
   "way.place.till": "à la caisse « {name} »",
+  "way.place.machine": "sur place à la borne de paiement",
   "way.place.online": "sur le portail",
   "way.where": "Vous pouvez ajouter du crédit {places}.",
   "way.ask-for-credit": "Demandez du crédit à l'accueil.",
