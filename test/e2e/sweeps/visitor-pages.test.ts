@@ -1,0 +1,97 @@
+// Follows a visitor's money through the pages: the mailed link, the till, the receipt, the console's lists, and the
+// voucher after the visit has ended.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { simpleParser } from "mailparser";
+import { createTransport } from "nodemailer";
+import { freePort } from "../../fakes/free-port.ts";
+import { startSmtpServer } from "../../fakes/smtp-server.ts";
+import { attachedPart, mailWith } from "../../fixtures/mails.ts";
+import { needs } from "../../setup/tools.ts";
+import { hallConfig } from "../box-process.ts";
+import { browserTestMs, openBrowser, openWindow, sizes, type Window } from "../browser.ts";
+import { openConsole } from "../console.ts";
+import { startHall } from "../hall.ts";
+
+async function mailToLibrary(t: TestContext) {
+  const [answers, port] = [await startSmtpServer(), await freePort()];
+  t.after(() => answers[Symbol.asyncDispose]());
+  const config = `${hallConfig}mail: { server: 127.0.0.1, port: ${answers.port}, encryption: none, sender: print@school.example }
+visits: { open: true }
+mailToPrint: { visitors: true, address: documents@school.example, listen: "127.0.0.1:${port}", trustedService: mx, trustedRelays: [127.0.0.1] }
+`;
+  const { box } = await startHall(t, { box: { config } });
+  await box.client.call("PUT /api/v1/establishment", {
+    body: { name: "Médiathèque du Lavoir", kind: "library", streetAddress: "3 quai du Lavoir", hours: [{ from: "00:00", to: "24:00" }] },
+  });
+  await box.client.call("PUT /api/v1/tills/{till}", { params: { till: "desk" }, body: { title: "Comptoir" } });
+  await createTransport({ host: "127.0.0.1", port, ignoreTLS: true }).sendMail({
+    envelope: { from: "amelie@school.example", to: "documents@school.example" },
+    raw: mailWith(attachedPart("Billet.txt", "text/plain", "Une page.\n"), {
+      fields: ["Authentication-Results: mx; dmarc=pass header.from=school.example"],
+    }),
+  });
+  const { text = "" } = await simpleParser((await answers.mail()).text);
+  return { box, link: /http:\S+#visit=\S+/.exec(text)?.[0] ?? assert.fail(text) };
+}
+
+async function show({ page, picture, assertAccessible }: Window, text: RegExp, name: string): Promise<void> {
+  await page.getByText(text).first().waitFor();
+  await assertAccessible();
+  for (const size of [sizes.phone, sizes.desk]) {
+    await page.setViewportSize(size);
+    await picture(`visitor-${name}-${size.width}`);
+  }
+}
+
+test("a visitor who paid at the till and never printed is owed the money until they take a voucher", {
+  skip: needs("chromium-headless-shell", "truetype/dejavu/DejaVuSansMono.ttf"),
+  timeout: browserTestMs,
+}, async (t) => {
+  const { box, link } = await mailToLibrary(t);
+  const visitor = await openWindow(t, await openBrowser(t), { size: sizes.desk });
+  const { page } = visitor;
+  await page.goto(link);
+  await show(visitor, /Billet/, "options");
+  await page.getByRole("button", { name: "Continuer" }).click();
+  const code = (await page.getByText(/^\d{6,}$/).textContent()) ?? "";
+
+  const desk = await openConsole(t, box, "/admin/cash-desk");
+  const open = (path: string) => desk.page.goto(new URL(path, box.ready.http).href);
+  await desk.page.getByRole("button", { name: "Ouvrir la caisse" }).click();
+  await desk.page.getByLabel(/^Carte, nom/).fill(code);
+  await desk.page.keyboard.press("Enter");
+  await show(desk, /Encaisser 0,05/, "till");
+  assert.equal(await desk.page.getByText("Billet").count(), 0);
+  await desk.page.getByRole("button", { name: /Encaisser 0,05/ }).click();
+  await show(visitor, /Obtenir le reçu/, "paid");
+  await page.getByRole("link", { name: "Obtenir le reçu" }).click();
+  await show(visitor, /^Payé0,05/, "receipt");
+
+  const list = (search = "") => box.client.call("GET /api/v1/visitors", { query: { search } });
+  const [{ login } = assert.fail("no visitor")] = (await list()).visitors;
+  assert.partialDeepStrictEqual(await list(code), { owed: 0, total: 0 }, "the list confirms no code that still prints");
+  await box.client.call("DELETE /api/v1/users/{login}", { params: { login } });
+  await open(`/admin/visitors?q=${code}`);
+  await desk.page.getByRole("link", { name: "Rembourser" }).waitFor();
+  await show(desk, /Vous devez 0,05/, "list");
+  await open("/admin/reports/takings");
+  await show(desk, /Comptoir · Espèces/, "takings");
+
+  await page.goto(new URL("/guest", box.ready.http).href);
+  await page.getByText("3 quai du Lavoir").waitFor();
+  await show(visitor, /Ouvert jusqu/, "start");
+  await page.goto("about:blank");
+  await page.goto(link);
+  await show(visitor, /Il reste de l'argent/, "ended");
+  await page.getByRole("link", { name: "Recevoir un bon" }).click();
+  await page.getByRole("button", { name: "Recevoir un bon" }).click();
+  const voucher = (await page.getByText(/^(\w{4}-){2}\w{4}$/).textContent()) ?? "";
+  await page.reload();
+  await show(visitor, new RegExp(voucher), "voucher");
+  assert.equal((await list()).owed, 0);
+  const key = new URL(page.url()).hash.slice(1);
+  await assert.rejects(box.client.call("POST /api/v1/visits/receipt/voucher", { body: { key } }));
+  await assert.rejects(box.client.call("POST /api/v1/visits/receipt", { body: { key: `${key}x` } }));
+  assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
+});
