@@ -36,6 +36,8 @@ export interface Header {
   readonly coins?: { readonly amount: Money; readonly returnable: boolean };
   /** Set for a visitor beside a working coin slot. */
   readonly slot?: CoinValues;
+  /** Set for an account holder beside a working coin slot. */
+  readonly takesCoins?: true;
   /** Set if missing credit can be paid by bank card. */
   readonly cards?: true;
   /** Set while the copier beside the terminal is unlocked: the pages copied so far, and their price. */

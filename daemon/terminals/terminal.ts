@@ -226,6 +226,7 @@ class TerminalShell implements TerminalHandle {
     const screen = buildScreen(this.#session, this.#parts.clock.monotonic());
     const slot = this.#visit?.person.guest ? this.#walkUp?.coins : undefined;
     const shown = screen.state === "idle" ? { ...screen, ...this.#offers() } : screen;
+    if (!slot && this.#slot && this.#walkUp?.coins && "order" in shown) return { ...shown, takesCoins: true };
     return withWaysToPay(shown, this.#walkUp?.offer, slot);
   }
 

@@ -10,6 +10,8 @@ import type { Values } from "./say.ts";
 /** The parts of a terminal's screen that these sentences depend on. */
 interface VisitorScreen {
   readonly slot?: CoinValues;
+  /** Set for an account holder beside a working coin slot. */
+  readonly takesCoins?: true;
   readonly offer?: CopyOffer;
   readonly copied?: CopierSessionTotals;
   readonly problem?: Refusal | { readonly fault: string };
@@ -68,8 +70,9 @@ export function nextStepSentence(
 }
 
 /** Says what the credit lacks. A visitor beside a slot is told to insert it, and whether change is given. */
-export function missingSentence(words: CopyWording, { slot }: VisitorScreen, missing: Money): string {
+export function missingSentence(words: CopyWording, { slot, takesCoins }: VisitorScreen, missing: Money): string {
   const amount = words.money(missing);
+  if (takesCoins) return words.say("photocopy.insert.credit", { amount });
   return slot
     ? `${words.say("photocopy.insert", { amount })}. ${changeSentence(words, { mono: missing, coins: slot })}.`
     : words.say("screen.missing", { missing: amount });

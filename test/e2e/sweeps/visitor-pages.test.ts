@@ -56,7 +56,7 @@ test("a visitor who paid at the till and never printed is owed the money until t
   await page.getByRole("button", { name: "Continuer" }).click();
   const code = (await page.getByText(/^\d{6,}$/).textContent()) ?? "";
 
-  const desk = await openConsole(t, box, "/admin/cash-desk");
+  const desk = await openConsole(t, box, {}, "/admin/cash-desk");
   const open = (path: string) => desk.page.goto(new URL(path, box.ready.http).href);
   await desk.page.getByRole("button", { name: "Ouvrir la caisse" }).click();
   await desk.page.getByLabel(/^Carte, nom/).fill(code);
