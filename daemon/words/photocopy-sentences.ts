@@ -70,7 +70,11 @@ export function nextStepSentence(
 }
 
 /** Says what the credit lacks. A visitor beside a slot is told to insert it, and whether change is given. */
-export function missingSentence(words: CopyWording, { slot, takesCoins }: VisitorScreen, missing: Money): string {
+export function missingSentence(
+  words: CopyWording,
+  { slot, takesCoins }: VisitorScreen,
+  missing: Money,
+): string {
   const amount = words.money(missing);
   if (takesCoins) return words.say("photocopy.insert.credit", { amount });
   return slot

@@ -15,7 +15,8 @@ export function listWarnings(screen: OrderScreen, wording: JobWording): string[]
   const { say, money, problem, title, offer, language } = wording;
   if (!screen.order) return [];
   const { rows, missing, count, total, repriced } = screen.order;
-  const ways = screen.state === "job" && !screen.cards && !screen.slot && !screen.takesCoins ? (screen.ways ?? []) : [];
+  const ways =
+    screen.state === "job" && !screen.cards && !screen.slot && !screen.takesCoins ? (screen.ways ?? []) : [];
   // The list names a cheaper printer in the document's own row.
   const withoutHint = ({ nearest, ...row }: ListRow): ListRow =>
     nearest && (screen.state !== "list" || row.stopped || row.refusal) ? { ...row, nearest } : row;

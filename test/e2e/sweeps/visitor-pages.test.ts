@@ -22,9 +22,17 @@ mailToPrint: { visitors: true, address: documents@school.example, listen: "127.0
 `;
   const { box } = await startHall(t, { box: { config } });
   await box.client.call("PUT /api/v1/establishment", {
-    body: { name: "Médiathèque du Lavoir", kind: "library", streetAddress: "3 quai du Lavoir", hours: [{ from: "00:00", to: "24:00" }] },
+    body: {
+      name: "Médiathèque du Lavoir",
+      kind: "library",
+      streetAddress: "3 quai du Lavoir",
+      hours: [{ from: "00:00", to: "24:00" }],
+    },
   });
-  await box.client.call("PUT /api/v1/tills/{till}", { params: { till: "desk" }, body: { title: "Comptoir" } });
+  await box.client.call("PUT /api/v1/tills/{till}", {
+    params: { till: "desk" },
+    body: { title: "Comptoir" },
+  });
   await createTransport({ host: "127.0.0.1", port, ignoreTLS: true }).sendMail({
     envelope: { from: "amelie@school.example", to: "documents@school.example" },
     raw: mailWith(attachedPart("Billet.txt", "text/plain", "Une page.\n"), {
@@ -70,7 +78,11 @@ test("a visitor who paid at the till and never printed is owed the money until t
 
   const list = (search = "") => box.client.call("GET /api/v1/visitors", { query: { search } });
   const [{ login } = assert.fail("no visitor")] = (await list()).visitors;
-  assert.partialDeepStrictEqual(await list(code), { owed: 0, total: 0 }, "the list confirms no code that still prints");
+  assert.partialDeepStrictEqual(
+    await list(code),
+    { owed: 0, total: 0 },
+    "the list confirms no code that still prints",
+  );
   await box.client.call("DELETE /api/v1/users/{login}", { params: { login } });
   await open(`/admin/visitors?q=${code}`);
   await desk.page.getByRole("link", { name: "Rembourser" }).waitFor();
