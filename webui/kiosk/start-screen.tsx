@@ -73,7 +73,11 @@ export function SignInScreen({ screen, portal, libraryCards }: PromptProps & { r
   return (
     <div className={door.door}>
       <div className={door.aside}>
-        {wantsKeypad && state === "idle" ? <CodeInvitation libraryCards={libraryCards} /> : <SignInPrompt screen={screen} libraryCards={libraryCards} />}
+        {wantsKeypad && state === "idle" ? (
+          <CodeInvitation libraryCards={libraryCards} />
+        ) : (
+          <SignInPrompt screen={screen} libraryCards={libraryCards} />
+        )}
         {!wantsKeypad && buyCard}
         {typing && <LoginButton label={say(`kiosk.${typing}`)} act={() => setTypingLogin(true)} />}
         {isWaitingForUser &&
@@ -134,11 +138,12 @@ function SignInPrompt({ screen, libraryCards }: PromptProps) {
 }
 
 /** Somebody who says that they have a code is asked for it, not for a card. */
-function CodeInvitation() {
+function CodeInvitation({ libraryCards }: Pick<PromptProps, "libraryCards">) {
   const { say } = useWording();
   return (
     <div className={door.said}>
       <h1 className={css.title}>{say("photocopy.type-code")}</h1>
+      {libraryCards && <p className={css.text}>{say("photocopy.have-code.or-card")}</p>}
     </div>
   );
 }

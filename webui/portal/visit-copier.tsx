@@ -12,6 +12,7 @@ import { PageSpinner, ProblemNotice, SuccessAlert } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { findCopierTicket } from "./copier-ticket.ts";
 import { meQuery } from "./me-query.ts";
+import { useVisitMemory } from "./visit-memory.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
 import { LeftoverCredit } from "./visit-rest.tsx";
 
@@ -40,6 +41,7 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
   const words = useWords();
   const { say, money } = words;
   const { visit } = useSession();
+  useVisitMemory();
   const [pages, setPages] = useState(usualPages);
   const credit = useQuery(meQuery).data?.spendable ?? 0;
   const [hadCredit, setHadCredit] = useState(false);

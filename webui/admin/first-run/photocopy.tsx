@@ -64,7 +64,11 @@ function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: 
   const { say, printerName } = useWords();
   const [port, another] = useConnections("cash") ?? [];
   const acceptor = another || terminal.devices.some(({ kind }) => kind === "cash") ? undefined : port;
-  const form = useFields({ module: copier?.module ?? "", color: copier ? copier.profile === "two-lines" : color, coins: true });
+  const form = useFields({
+    module: copier?.module ?? "",
+    color: copier ? copier.profile === "two-lines" : color,
+    coins: true,
+  });
   const [isCorrecting, setCorrecting] = useState(false);
   const install = useAction(async () => {
     await callApi("PUT /api/v1/copiers/{copier}", {
