@@ -7,10 +7,11 @@ import type { AuditEntry, AuditPage } from "../../daemon/features/reports/routes
 import { dayAt } from "../../daemon/runtime/days.ts";
 import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
-import type { TestBox } from "./box-process.ts";
+import { printJob, type TestBox, until } from "./box-process.ts";
 import { browserTestMs } from "./browser.ts";
 import { openConsole } from "./console.ts";
-import { shareHall } from "./hall.ts";
+import { shareHall, waitForPricedJobs } from "./hall.ts";
+import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.ts";
 
 const hall = shareHall();
 const password = "seven quiet lanterns";
@@ -150,6 +151,22 @@ test("denied requests are logged with caller, address and action, for an auditor
   for (const secret of [token, password, '"7391"', "a-token-in-the-path"])
     assert.ok(!log.includes(secret), secret);
   assert.equal((await ulla("GET", "/diagnostics")).status, 403);
+});
+
+test("the audit names the owner of a refused print, and gives the box's own reasons in French", async () => {
+  const { box } = await hall();
+  const xena = await addAndSignIn(box, "xena", "administrator");
+  await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Essay");
+  const [job] = await waitForPricedJobs(box, 1);
+  await xena("PUT", "/rights/*", { ticks: { print: false, "print-color": false } });
+  assert.equal((await xena("POST", `/jobs/${job?.id}/release`, { printer: "hall" })).status, 403);
+  const [refusal = ""] = await readTexts(xena, "sign-ins?outcome=failed");
+  assert.match(refusal, /^Not allowed: Am.lie.*Release a held job to a printer \|.*xena wanted to print for Am.lie/i);
+  await xena("DELETE", `/jobs/${job?.id}`);
+  await until("the reason in French", async () => {
+    const { entries } = await readPage(xena, "changes", "fr");
+    return entries.map(toText).find((text) => text.endsWith("Motif : non précisé"));
+  });
 });
 
 test("the audit lists a wrong password and a sign-in, but not an unknown login", async () => {

@@ -146,13 +146,13 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
   "DELETE /api/v1/me/browsers/{browser}": (context, { me, params, by }) =>
     endOwnSession(context, me, params.browser, by),
 
-  "GET /api/v1/me/printers": async (context, { me }) => {
+  "GET /api/v1/me/printers": async (context, { me, language }) => {
     const printers = context.printers.conditions();
     const queues = context.accounting.query({ name: "queues" });
 
     return {
       printers: await mapInTurns(listUsablePrinters(context, queues), (printer) => ({
-        ...toMyPrinterView(printer, queues, printers),
+        ...toMyPrinterView(printer, queues, printers, language),
         ...ownPrices(context, me, printer),
       })),
       queues: await listQueueAddresses(context),

@@ -9,6 +9,8 @@ import type { PrinterCondition } from "../../printing/printers/printer-monitor.t
 import { buildCreditBreakdown } from "../credit/index.ts";
 import type { MeView, MyPrinterView } from "./routes/me.ts";
 import type { PeopleContext } from "./service.ts";
+import type { Language } from "../../words/index.ts";
+import { nameModel } from "../../words/printer-model.ts";
 
 export function buildMeView(context: PeopleContext, user: User): MeView {
   const userCredit = context.accounting.query({ name: "user-credit", user: user.id });
@@ -71,6 +73,7 @@ export function toMyPrinterView(
   printer: Printer,
   queues: readonly Queue[],
   conditions: readonly PrinterCondition[],
+ language: Language,
 ): MyPrinterView {
   const { name, title, capabilities } = printer;
   const condition = conditions.find((each) => each.name === name);
@@ -78,7 +81,7 @@ export function toMyPrinterView(
     name,
     ...defined({ title }),
     ...(capabilities
-      ? { makeModel: capabilities.makeModel, color: capabilities.color, duplex: capabilities.duplex }
+      ? { makeModel: nameModel(language, capabilities.makeModel), color: capabilities.color, duplex: capabilities.duplex }
       : {}),
     state: condition?.state ?? "unknown",
     reasons: [...(condition?.reasons ?? [])],

@@ -19,6 +19,7 @@ import type { PriceView } from "./routes/prices.ts";
 import type { PrinterView } from "./routes/printers.ts";
 import type { QueueView } from "./routes/queues.ts";
 import type { PrintersContext } from "./service.ts";
+import { nameModel } from "../../words/printer-model.ts";
 
 /** Describes the options of a printer, and the paper in its trays. */
 function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes" | "options" | "loaded"> {
@@ -62,7 +63,7 @@ export function buildPrinterView(context: PrintersContext, printer: Printer): Pr
     ...defined({ serial: identity?.serial ?? identity?.snmpSerial, uuid: identity?.uuid, formerModel }),
     ...(capabilities
       ? {
-          ...(capabilities.makeModel === "" ? {} : { makeModel: capabilities.makeModel }),
+          ...(capabilities.makeModel === "" ? {} : { makeModel: nameModel(context.config.language, capabilities.makeModel) }),
           formats: [...capabilities.formats],
           color: capabilities.color,
           ...defined({ colorUnknown: capabilities.colorUnknown }),

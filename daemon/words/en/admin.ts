@@ -50,6 +50,7 @@ export const admin = {
   "admin.printer.name": "Name",
   "admin.printer.name.hint": "The name everybody sees: hall, library-2",
   "admin.printer.state": "State",
+  "admin.printer.model.folder": "Quoin folder printer",
   "admin.printer.model": "Model",
   "admin.printer.uri": "Address",
   "admin.printer.uri.hint": "ipp://…, ipps://…, socket://…, lpd://…, usb:/… or folder:/…",

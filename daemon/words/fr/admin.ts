@@ -52,6 +52,7 @@ export const admin: Translation<typeof english> = {
   "admin.printer.name": "Nom",
   "admin.printer.name.hint": "Le nom affiché à tous : hall, bibliotheque-2",
   "admin.printer.state": "État",
+  "admin.printer.model.folder": "Impression dans un dossier",
   "admin.printer.model": "Modèle",
   "admin.printer.uri": "Adresse",
   "admin.printer.uri.hint": "ipp://…, ipps://…, socket://…, lpd://…, usb:/… ou folder:/…",

@@ -12,6 +12,7 @@ import type { Clock } from "../../../runtime/clock.ts";
 import { printerFault } from "../../../runtime/faults.ts";
 import type { JobWatcher, PrinterDevice, PrinterStatus, PrintOrder } from "./driver-interface.ts";
 import { openPaperLog, type PaperLog, readPaperCount } from "./paper-log.ts";
+import { folderModel } from "../../../words/printer-model.ts";
 
 const fileExtensions: Readonly<Partial<Record<string, string>>> = {
   "application/pdf": "pdf",
@@ -53,7 +54,7 @@ export function createFolderPrinter(directory: string, deps: FolderDeps): Printe
     async capabilities() {
       await ensureDirectory(directory);
       return {
-        makeModel: "Quoin folder printer",
+        makeModel: folderModel,
         formats: Object.keys(fileExtensions),
         color: true,
         duplex: true,
