@@ -5,10 +5,10 @@ import { sanitizeText } from "./cell-text.ts";
 import type { ScreenOf } from "./screen.ts";
 import type { Viewer } from "./viewer.ts";
 
-/** Where the terminal takes a bank card, its key says how to pay, and no other place is named. */
-export const wayTexts = ({ ways = [], cards }: ScreenOf<"job">, viewer: Viewer): string[] =>
+/** Where the terminal takes coins or a bank card, it says how to pay, and no other place is named. */
+export const wayTexts = ({ ways = [], cards, slot }: ScreenOf<"job">, viewer: Viewer): string[] =>
   ways.flatMap(({ change, key, ...priced }) => {
     if (change.way === "add-credit")
-      return cards ? [] : sanitizeText(whereToPaySentence(viewer.language, change));
+      return cards || slot ? [] : sanitizeText(whereToPaySentence(viewer.language, change));
     return `${key} ${sanitizeText(wayLabel(viewer.language, change, viewer.currency))} · ${priceOrOfferedText(viewer, priced)}`;
   });

@@ -161,7 +161,10 @@ test("the audit names the owner of a refused print, and gives the box's own reas
   await xena("PUT", "/rights/*", { ticks: { print: false, "print-color": false } });
   assert.equal((await xena("POST", `/jobs/${job?.id}/release`, { printer: "hall" })).status, 403);
   const [refusal = ""] = await readTexts(xena, "sign-ins?outcome=failed");
-  assert.match(refusal, /^Not allowed: Am.lie.*Release a held job to a printer \|.*xena wanted to print for Am.lie/i);
+  assert.match(
+    refusal,
+    /^Not allowed: Am.lie.*Release a held job to a printer \|.*xena wanted to print for Am.lie/i,
+  );
   await xena("DELETE", `/jobs/${job?.id}`);
   await until("the reason in French", async () => {
     const { entries } = await readPage(xena, "changes", "fr");

@@ -14,7 +14,13 @@ function kindOf(address: string): string {
   const query = new URLSearchParams(search);
   const record =
     /(?<=^\/my\/receipt\/|^\/admin\/(?:accounts|groups|departments|activities|sites|printers|budgets)\/).+/;
-  return [path.replace(record, ""), query.get("tab"), query.get("report"), query.has("open")].join(" ");
+  return [
+    path.replace(record, ""),
+    query.get("tab"),
+    query.get("report"),
+    query.get("settings"),
+    query.has("open"),
+  ].join(" ");
 }
 
 /** Collects a page's forbidden requests. `settle` waits until the page asks for nothing more. */

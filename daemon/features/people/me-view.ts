@@ -73,7 +73,7 @@ export function toMyPrinterView(
   printer: Printer,
   queues: readonly Queue[],
   conditions: readonly PrinterCondition[],
- language: Language,
+  language: Language,
 ): MyPrinterView {
   const { name, title, capabilities } = printer;
   const condition = conditions.find((each) => each.name === name);
@@ -81,7 +81,11 @@ export function toMyPrinterView(
     name,
     ...defined({ title }),
     ...(capabilities
-      ? { makeModel: nameModel(language, capabilities.makeModel), color: capabilities.color, duplex: capabilities.duplex }
+      ? {
+          makeModel: nameModel(language, capabilities.makeModel),
+          color: capabilities.color,
+          duplex: capabilities.duplex,
+        }
       : {}),
     state: condition?.state ?? "unknown",
     reasons: [...(condition?.reasons ?? [])],

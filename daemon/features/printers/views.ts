@@ -63,7 +63,9 @@ export function buildPrinterView(context: PrintersContext, printer: Printer): Pr
     ...defined({ serial: identity?.serial ?? identity?.snmpSerial, uuid: identity?.uuid, formerModel }),
     ...(capabilities
       ? {
-          ...(capabilities.makeModel === "" ? {} : { makeModel: nameModel(context.config.language, capabilities.makeModel) }),
+          ...(capabilities.makeModel === ""
+            ? {}
+            : { makeModel: nameModel(context.config.language, capabilities.makeModel) }),
           formats: [...capabilities.formats],
           color: capabilities.color,
           ...defined({ colorUnknown: capabilities.colorUnknown }),

@@ -13,6 +13,8 @@ import { catalogueOf } from "../../../daemon/words/catalogues.ts";
 import { allLanguages } from "../../../daemon/words/index.ts";
 import { describeStoredReason } from "../../../daemon/words/stored-reason.ts";
 import { findInternals, listWordings } from "./stray-words.ts";
+import { settings as frenchSettings } from "../../../daemon/words/fr/settings.ts";
+import { settings as englishSettings } from "../../../daemon/words/en/settings.ts";
 
 const technical = [
   // Only the command line, a program or the machine's own screen gets these.
@@ -34,6 +36,17 @@ test("no text in any language has a setting's key, a route, a command, or Englis
           .map((wording) => (code ? explainFinding(language, { code, remedy: wording }) : wording))
           .flatMap((shown) => findInternals(shown, language).map((found) => `${language} ${key}: ${found}`));
       }),
+  );
+  assert.deepEqual(faults, []);
+});
+
+test("no setting's label or hint has another setting's key, a route or a command", () => {
+  const faults = Object.entries({ fr: frenchSettings, en: englishSettings }).flatMap(([language, settings]) =>
+    Object.entries(settings)
+      // The settings of etcd stand under Advanced.
+      .filter(([name]) => !name.startsWith("cluster."))
+      .flatMap(([, texts]) => listWordings(texts))
+      .filter((text) => findInternals(text, language).length > 0),
   );
   assert.deepEqual(faults, []);
 });

@@ -30,10 +30,13 @@ const internals = [
   // Ids, and the names of accounts
   /\b[\da-f]{8}-[\da-f]{4}-|\bvisit-\d+|\bcoins-\w+|\b(?:budget|user|group|department|key)[.:][a-z\d]\S*/g,
   // Drivers, and programs as actors
-  /\bsimulated[-:]\w*|folder printer/g,
+  /\bsimulated-\w*/g,
   anyOf("api cli", "gu"),
 ];
-const english = anyOf("the by of with without must is was not from and deleted closed undone unknown", "gu");
+const english = anyOf(
+  "the by of with without must is was not from and deleted closed undone unknown folder printer",
+  "gu",
+);
 
 export const findInternals = (text: string, language: string): string[] =>
   [...internals, ...(language === "fr" ? [english] : [])].flatMap((pattern) => text.match(pattern) ?? []);

@@ -178,7 +178,7 @@ function PileLine({ task: { of, count, since } }: TaskOf<"pile">) {
 
 /**
  * Links a problem that the box reports to the page that fixes it. Without such a page, the line expands to
- * show the box's advice.
+ * show the box's advice, which counts as advanced if it quotes a command.
  */
 function FindingLine({ task: { finding, why } }: TaskOf<"finding">) {
   const { say } = useWords();
@@ -206,7 +206,7 @@ function FindingLine({ task: { finding, why } }: TaskOf<"finding">) {
         <TaskLink href={fix.at}>{say(fix.label)}</TaskLink>
       ) : (
         <TaskButton aria-expanded={isOpen} onClick={toggle}>
-          {say("home.advice")}
+          {say(why === remedy ? "home.advice" : "menu.advanced")}
         </TaskButton>
       )}
     </TaskLine>
