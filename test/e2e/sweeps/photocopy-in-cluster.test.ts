@@ -1,12 +1,14 @@
 // Tests photocopies without an account at an observer of a real cluster, connected and cut off.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { password } from "../../daemon/http/api-fixture.ts";
 import { startModule } from "../../fakes/io-module.ts";
 import { proxyLinks } from "../../rig/proxies.ts";
-import { Site } from "../../rig/site.ts";
+import { Site, until } from "../../rig/site.ts";
 import { needs } from "../../setup/tools.ts";
+import { ApiBrowser, outcomeOf } from "../api-browser.ts";
 import { furnishBox, hallConfig } from "../box-process.ts";
-import { pressKeys, waitForScreen } from "../hall.ts";
+import { fetchUser, pressKeys, waitForScreen } from "../hall.ts";
 import { addLockedCopier, insertCoin, waitUntil } from "../locked-copier.ts";
 
 test("an observer gives a visitor their change and receipt, and says why it sells no copies while cut off", {
@@ -22,7 +24,16 @@ test("an observer gives a visitor their change and receipt, and says why it sell
   await furnishBox(voter, site.printer.uri);
   await addLockedCopier(voter, module);
   await voter.quoin("copier", "set", "library", "--counted-by", "box2");
-  await site.sendWithRetries(0, "PUT", "tills/coins-hall", { box: site.at(1).id, automatic: true });
+  await voter.quoin("user", "change", "amelie", "--administrator");
+  await voter.client.call("PUT /api/v1/users/{login}/password", {
+    params: { login: "amelie" },
+    body: { password },
+  });
+  await voter.quoin("user", "add", "last");
+  await until(() => fetchUser(observer, "last"), "the observer knows the password");
+  const admin = new ApiBrowser(observer);
+  assert.equal(await admin.signIn("amelie"), "done");
+  assert.equal(outcomeOf(await admin.send("PUT", "tills/coins-hall", { automatic: true })), "done");
   await voter.quoin("settings", "set", "visits.open=true");
   // The hoppers' smallest coin is 0.05, so this price leaves a rest for a voucher.
   await voter.quoin("price", "set", "default", "--copier", "mono=0.18");
