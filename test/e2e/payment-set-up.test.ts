@@ -73,6 +73,15 @@ test("a coin acceptor is added, tried, changed and removed in the console", {
   await panel.getByText(/Accepte\s: 0,10/).waitFor();
   await press("Retirer l'appareil");
   await panel.getByRole("button", { name: "Ajouter un monnayeur" }).waitFor();
+
+  // No coin acceptor answers on the second adapter, so the console asks what it is.
+  await press("Fermer");
+  await page.getByRole("button", { name: "Installer ici" }).nth(1).click();
+  await panel.getByText("Aucun monnayeur trouvé").waitFor();
+  await panel.getByLabel("Type d'appareil").selectOption({ label: "Distributeur automatique" });
+  await picture("payment-unknown");
+  await press("Installer");
+  await page.waitForURL(/mdb-vending/);
 });
 
 test("payment devices are added only at found ports, and a trial coin that stays becomes a voucher", {

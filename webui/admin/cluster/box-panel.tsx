@@ -8,7 +8,7 @@ import { ConfirmedActionForm } from "./confirmed-actions.tsx";
 import { InvitationsPanel } from "./invite.tsx";
 import { JoinClusterForm } from "./join.tsx";
 import { isRemedy, listRemedies } from "./recovery.tsx";
-import type { BoxAction, BoxSelection } from "./selection.ts";
+import { type BoxAction, useBoxSelection } from "./selection.ts";
 import { JoinTokenForm } from "./token.tsx";
 import { useLocation } from "wouter";
 
@@ -16,11 +16,11 @@ interface Props {
   readonly cluster: ClusterView;
   /** The box whose record is open. */
   readonly box?: ClusterBoxView | undefined;
-  readonly chosen: BoxSelection;
   readonly restarts: (restart: PendingRestart) => void;
 }
 
-export function BoxPanel({ cluster, box: shown, chosen, restarts }: Props) {
+export function BoxPanel({ cluster, box: shown, restarts }: Props) {
+  const chosen = useBoxSelection();
   const words = useWords();
   const box = isRemedy(chosen.act) || chosen.act === "begin" ? cluster.boxes.find(({ here }) => here) : shown;
   const action = chosen.act === undefined ? undefined : validateAction(chosen.act, box, cluster);

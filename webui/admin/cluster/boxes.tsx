@@ -1,5 +1,5 @@
 // Page of the boxes in the cluster: a status summary, the list, and the actions on the whole cluster.
-import { Button, Skeleton, Stack } from "@mantine/core";
+import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconList } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
@@ -7,13 +7,13 @@ import { AddButton } from "../../shared/buttons.tsx";
 import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { Section } from "../parts/section.tsx";
 import { BoxPanel } from "./box-panel.tsx";
 import { BoxList } from "./list.tsx";
 import { clusterQuery } from "./queries.ts";
 import { RecoverySection } from "./recovery.tsx";
 import { BoxSearchSection } from "./search.tsx";
 import { recordUrlOf, useBoxSelection } from "./selection.ts";
-import { SingleBox } from "./single-box.tsx";
 import { ClusterSummary } from "./summary.tsx";
 import { Link, Redirect, useSearchParams } from "wouter";
 import { useRestartNotice } from "./restart-notice.tsx";
@@ -56,33 +56,41 @@ export function BoxesPage() {
       <Stack>
         {notice}
         {cluster ? (
-          <ClusterOverview cluster={cluster} isWaiting={isWaiting} chosen={selection} />
+          !(isWaiting && cluster.role === "alone") && <ClusterOverview cluster={cluster} />
         ) : (
           <Skeleton h={320} />
         )}
       </Stack>
-      {cluster && <BoxPanel cluster={cluster} chosen={selection} restarts={follow} />}
+      {cluster && <BoxPanel cluster={cluster} restarts={follow} />}
     </>
   );
 }
 
-function ClusterOverview({
-  cluster,
-  isWaiting,
-  chosen,
-}: {
-  readonly cluster: ClusterView;
-  readonly isWaiting: boolean;
-  readonly chosen: ReturnType<typeof useBoxSelection>;
-}) {
-  if (cluster.role === "alone") return isWaiting ? null : <SingleBox cluster={cluster} chosen={chosen} />;
+function ClusterOverview({ cluster }: { readonly cluster: ClusterView }) {
+  const { say } = useWords();
+  const { read } = useBoxSelection();
+  if (cluster.role === "alone")
+    return (
+      <>
+        <BoxList cluster={cluster} />
+        <Section title={say("boxes.alone")}>
+          <Text maw={620}>{say("boxes.alone.why")}</Text>
+          <Group>
+            <Button onClick={() => read("begin")}>{say("boxes.begin")}</Button>
+            <Button variant="default" onClick={() => read("join")}>
+              {say("boxes.join")}
+            </Button>
+          </Group>
+        </Section>
+      </>
+    );
   return (
     <>
       <ClusterSummary cluster={cluster} />
       <BoxList cluster={cluster} />
       <BoxSearchSection cluster={cluster} />
       <CutPlanSection key={cluster.boxes.length} isReadOnly={!cluster.linked} />
-      <RecoverySection cluster={cluster} read={chosen.read} />
+      <RecoverySection cluster={cluster} />
     </>
   );
 }

@@ -1,12 +1,11 @@
 // List of boxes: this one first, then by name; removed ones only on request.
-import { Anchor, Badge, Group, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import { useMemo, useState } from "react";
-import { Link } from "wouter";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { formatBytes } from "../../../daemon/words/format.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
+import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import classes from "./boxes.module.css";
 import { recordUrlOf } from "./selection.ts";
@@ -39,31 +38,21 @@ export function BoxList({ cluster }: { readonly cluster: ClusterView }) {
   );
 }
 
-function buildColumns(words: Words, cluster: ClusterView): Column<ClusterBoxView>[] {
-  return [
-    buildNameColumn(words, cluster),
-    ...buildStatusColumns(words, cluster),
-    ...buildMetricColumns(words, cluster),
-  ];
-}
-
-const buildNameColumn = ({ say }: Words, cluster: ClusterView): Column<ClusterBoxView> => ({
-  key: "name",
-  head: say("boxes.name"),
-  text: ({ name, here }) => (here ? `${name} (${say("boxes.here")})` : name),
-  show: (box) => (
-    <Group gap={4} miw={120}>
-      <Anchor component={Link} href={recordUrlOf(box, cluster)} fw={550} style={{ overflowWrap: "anywhere" }}>
-        {box.name}
-      </Anchor>
-      {box.here && (
-        <Badge variant="light" tt="none" fw={550} miw="max-content">
-          {say("boxes.here")}
-        </Badge>
-      )}
-    </Group>
-  ),
-});
+const buildColumns = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] => [
+  {
+    key: "name",
+    head: words.say("boxes.name"),
+    text: ({ name, here }) => (here ? `${name} (${words.say("boxes.here")})` : name),
+    show: (box) => (
+      <>
+        <RowLink to={recordUrlOf(box, cluster)}>{box.name}</RowLink>
+        {box.here && <Hint>{words.say("boxes.here")}</Hint>}
+      </>
+    ),
+  },
+  ...buildStatusColumns(words, cluster),
+  ...buildMetricColumns(words, cluster),
+];
 
 const buildStatusColumns = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] => {
   const { say } = words;
@@ -98,7 +87,7 @@ const buildStatusColumns = (words: Words, cluster: ClusterView): Column<ClusterB
 };
 
 const buildMetricColumns = (words: Words, cluster: ClusterView): Column<ClusterBoxView>[] => {
-  const { say, money } = words;
+  const { say } = words;
   return [
     {
       key: "behind",
@@ -114,13 +103,7 @@ const buildMetricColumns = (words: Words, cluster: ClusterView): Column<ClusterB
       sort: ({ undrained = -1 }) => undrained,
       figures: true,
     },
-    {
-      key: "set-aside",
-      head: say("boxes.set-aside"),
-      text: ({ setAside }) => (setAside === undefined ? "" : money(setAside)),
-      sort: ({ setAside = -1 }) => setAside,
-      figures: true,
-    },
+    { key: "set-aside", head: say("boxes.set-aside"), amount: ({ setAside }) => setAside },
     {
       key: "storage",
       head: say("boxes.storage"),

@@ -14,7 +14,7 @@ import { LoadError, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { formatBoxVersion, formatLag, formatLastSeen, formatStorageUse, formatUndrained } from "./list.tsx";
-import { type BoxAction, type BoxSelection, useBoxSelection } from "./selection.ts";
+import { type BoxAction, useBoxSelection } from "./selection.ts";
 import {
   boxStatusKeyOf,
   boxStatusOf,
@@ -51,7 +51,6 @@ import { BoxFindings } from "./box-findings.tsx";
 interface Props {
   readonly box: ClusterBoxView;
   readonly cluster: ClusterView;
-  readonly read: BoxSelection["read"];
 }
 
 /** Redirects a URL that names no box to the page of the box that the browser is connected to. */
@@ -67,7 +66,6 @@ export function BoxPage() {
   const seesCluster = usePermissions()("cluster.change");
   const own = useQuery(statusQuery);
   const { data: cluster, error } = useQuery({ ...clusterQuery, enabled: seesCluster });
-  const chosen = useBoxSelection();
   const { notice, follow } = useRestartNotice(cluster);
   // Remember the box's id, because the URL still holds the old name after the box is renamed on this page.
   const lastFound = useRef<{ name: string; id: string }>(undefined);
@@ -86,11 +84,11 @@ export function BoxPage() {
   const status = id === own.data.box ? own.data : undefined;
   return (
     <>
-      <BoxHead box={box} cluster={cluster} status={status} read={chosen.read} />
+      <BoxHead box={box} cluster={cluster} status={status} />
       {notice}
       <BoxFigures cluster={cluster} box={box} status={status} />
       <BoxDetails box={box} status={status} />
-      {cluster && <BoxPanel cluster={cluster} box={box} chosen={chosen} restarts={follow} />}
+      {cluster && <BoxPanel cluster={cluster} box={box} restarts={follow} />}
     </>
   );
 }
@@ -102,12 +100,7 @@ interface Known {
   readonly status: StatusView | undefined;
 }
 
-function BoxHead({
-  box,
-  cluster,
-  status,
-  read,
-}: Known & { readonly cluster: ClusterView | undefined; readonly read: BoxSelection["read"] }) {
+function BoxHead({ box, cluster, status }: Known & { readonly cluster: ClusterView | undefined }) {
   const { say } = useWords();
   const state = box && cluster && boxStatusOf(box, cluster);
   return (
@@ -128,7 +121,7 @@ function BoxHead({
       subtitle={box?.place}
       lead={box && [box.sentence, ...(cluster?.role === "observer" ? [say("boxes.observes")] : [])].join(" ")}
     >
-      {box && cluster && cluster.role !== "alone" && <BoxActions box={box} cluster={cluster} read={read} />}
+      {box && cluster && cluster.role !== "alone" && <BoxActions box={box} cluster={cluster} />}
     </RecordHead>
   );
 }
@@ -250,7 +243,8 @@ function listActions(box: ClusterBoxView, cluster: ClusterView): (keyof typeof i
 
 const finalActions: readonly BoxAction[] = ["remove", "leave", "replace"];
 
-function BoxActions({ box, cluster, read }: Props) {
+function BoxActions({ box, cluster }: Props) {
+  const { read } = useBoxSelection();
   const { say } = useWords();
   const actions = listActions(box, cluster).map((act) => ({ act, Icon: icons[act] }));
   // "forget" is offered only for a box that is out of the cluster or cut off, and the page tells the reader to

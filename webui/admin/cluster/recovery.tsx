@@ -4,7 +4,7 @@ import { Button, Group, Text } from "@mantine/core";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
-import type { BoxAction, BoxSelection } from "./selection.ts";
+import { type BoxAction, useBoxSelection } from "./selection.ts";
 
 type Remedy = Extract<BoxAction, "resume" | "recover" | "return">;
 
@@ -25,13 +25,8 @@ export function listRemedies({ role, cutOffSince, boxes }: ClusterView): readonl
 }
 
 /** Sections below the list of boxes that offer the recovery actions, if any are needed. */
-export function RecoverySection({
-  cluster,
-  read,
-}: {
-  readonly cluster: ClusterView;
-  readonly read: BoxSelection["read"];
-}) {
+export function RecoverySection({ cluster }: { readonly cluster: ClusterView }) {
+  const { read } = useBoxSelection();
   const { say } = useWords();
   const isShutOut = cluster.boxes.some(({ here, shutOut }) => here && shutOut);
   const topicOf = (remedy: Remedy) => (remedy === "return" && !isShutOut ? "restored" : remedy);

@@ -22,7 +22,7 @@ const boxActions = [
 ] as const;
 export type BoxAction = (typeof boxActions)[number];
 
-export interface BoxSelection {
+interface BoxSelection {
   readonly act: BoxAction | undefined;
   /** Opens the form of an action, on the box of the page or on the whole cluster. */
   readonly read: (act: BoxAction) => void;

@@ -1,6 +1,6 @@
 // Form for a copier: where it is and how its pages are counted. The box queries the machine to suggest a
 // manufacturer profile.
-import { Group, NativeSelect } from "@mantine/core";
+import { Group } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CheckboxField, NativeSelectField } from "../../shared/choices.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
@@ -161,7 +161,7 @@ function LocationFields({ form }: PartProps) {
         {...form.bind("terminal")}
       />
       {(boxes.length > 1 || isBoxGone) && (
-        <NativeSelect
+        <NativeSelectField
           label={say("admin.copier.box")}
           description={say("admin.copier.box.hint")}
           data={[
@@ -169,7 +169,7 @@ function LocationFields({ form }: PartProps) {
             ...boxes.map(({ id, name }) => ({ value: id, label: name })),
           ]}
           value={box}
-          onChange={({ currentTarget: { value } }) => form.setValues({ box: value })}
+          change={form.set("box")}
         />
       )}
     </>
@@ -188,16 +188,16 @@ function CountingFields({ form }: PartProps) {
   );
   return (
     <>
-      <NativeSelect
+      <NativeSelectField
         label={say("admin.copier.interface")}
         data={copierInterfaces.map((copierInterface) => ({
           value: copierInterface,
           label: say(`admin.copier.interface.${copierInterface}`),
         }))}
         value={draft.interface}
-        onChange={({ currentTarget: { value } }) =>
+        change={(value) =>
           form.setValues({
-            interface: value as Draft["interface"],
+            interface: value,
             profile:
               value === "counters" ? "" : (profiles.find((each) => each.interface === value)?.name ?? ""),
           })

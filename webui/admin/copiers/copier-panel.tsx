@@ -1,8 +1,9 @@
 // Sign-in on a copier's own panel: turns it on, shows what to type into the copier, and tests it.
-import { Alert, Anchor, Button, Group, NativeSelect, Stack, Text } from "@mantine/core";
+import { Alert, Anchor, Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
 import type { CopierView, PanelView } from "../../../daemon/features/copiers/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
+import { NativeSelectField } from "../../shared/choices.tsx";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
@@ -81,20 +82,20 @@ function PanelChoices({ panel, change }: PanelProps & { readonly change: (change
   const { say } = useWords();
   return (
     <>
-      <NativeSelect
+      <NativeSelectField
         label={say("panel.make")}
         data={Object.entries({ ...makeTitles, other: say("panel.make.other") }).map(([value, label]) => ({
           value,
           label,
         }))}
         value={panel.make}
-        onChange={({ currentTarget: { value } }) => change({ make: value as PanelView["make"] })}
+        change={(make) => change({ make })}
       />
-      <NativeSelect
+      <NativeSelectField
         label={say("panel.cards")}
         data={notations.map((value) => ({ value, label: say(`panel.cards.${value}`) }))}
         value={panel.cards}
-        onChange={({ currentTarget: { value } }) => change({ cards: value as PanelView["cards"] })}
+        change={(cards) => change({ cards })}
       />
     </>
   );

@@ -7,7 +7,7 @@ export function AdvancedSection({
   title,
   children,
 }: {
-  readonly title?: string;
+  readonly title?: ReactNode;
   readonly children: ReactNode;
 }) {
   const { say } = useWords();

@@ -1,12 +1,12 @@
 // The terminals at which people release their documents for a printer, with their devices and screens.
-import { Anchor, Button, SimpleGrid, Skeleton, Stack } from "@mantine/core";
+import { Anchor, SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import { EmptyState } from "../../shared/empty.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Aside, useAside } from "../parts/drawer.tsx";
+import { AsideButton, useAside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
 import { terminalUrl } from "../parts/urls.ts";
 import { placesQuery } from "../terminals/queries.ts";
@@ -27,16 +27,11 @@ export function PrinterTerminals({ printer }: { readonly printer: string }) {
   const terminal = terminals.find(({ name }) => name === aside.open) ?? terminals[0];
   if (!terminal)
     return (
-      <>
-        <EmptyState title={say("printer.terminal.none")}>
-          <Button variant="default" mt="xs" onClick={aside.add}>
-            {say("admin.terminals.add")}
-          </Button>
-        </EmptyState>
-        <Aside title={say("admin.terminals.add")} opened={aside.adding} close={aside.close}>
-          <TerminalForm printer={printer} done={aside.close} />
-        </Aside>
-      </>
+      <EmptyState title={say("printer.terminal.none")}>
+        <AsideButton label={say("admin.terminals.add")}>
+          {(close) => <TerminalForm printer={printer} done={close} />}
+        </AsideButton>
+      </EmptyState>
     );
   const { name, printers } = terminal;
   return (

@@ -11,6 +11,7 @@ import type { TerminalView } from "../../../daemon/features/terminals/routes/ter
 import { AddButton } from "../../shared/buttons.tsx";
 import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
+import { collatorOf } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -39,7 +40,7 @@ export function PrintersPage() {
     [words, prices, queues, terminals, computer],
   );
   const rows = useMemo(() => {
-    const { compare } = new Intl.Collator(words.language, { numeric: true });
+    const { compare } = collatorOf(words.language);
     return printers?.toSorted((a, b) => compare(a.title ?? a.name, b.title ?? b.name));
   }, [printers, words.language]);
   if (aside.open !== undefined) {
@@ -49,14 +50,13 @@ export function PrintersPage() {
     );
   }
   if (error && !printers) return <LoadError error={error} />;
-  const addButton = (
-    <Allowed to="printers.change">
-      <AddButton onClick={aside.add}>{say("admin.printers.add")}</AddButton>
-    </Allowed>
-  );
   return (
     <>
-      <PageHead title={say("admin.page.printers")}>{addButton}</PageHead>
+      <PageHead title={say("admin.page.printers")}>
+        <Allowed to="printers.change">
+          <AddButton onClick={aside.add}>{say("admin.printers.add")}</AddButton>
+        </Allowed>
+      </PageHead>
       <DataTable
         name={say("admin.page.printers")}
         columns={columns}

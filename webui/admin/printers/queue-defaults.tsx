@@ -1,11 +1,12 @@
 // Fields for a queue's default print options: colour, sides, and any other options that its printers support.
-import { Accordion, SimpleGrid, Text } from "@mantine/core";
+import { SimpleGrid, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { QueueDefaultsView } from "../../../daemon/features/printers/routes/print-options.ts";
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { OptionSelect } from "../../shared/option-select.tsx";
 import { SelectField } from "../../shared/select-field.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
+import { AdvancedSection } from "../parts/advanced.tsx";
 import { printersQuery } from "../parts/queries.ts";
 import { collectOptions, type OptionName, unsetValue } from "./print-options.ts";
 
@@ -36,21 +37,17 @@ interface Props {
 /** Collapsed section whose heading summarises the defaults that are set. */
 export function QueueDefaults(props: Props) {
   const words = useWords();
+  const title = (
+    <>
+      {words.say("admin.queue.defaults")}
+      <Text size="sm">{describeDefaults(words, props.defaults)}</Text>
+    </>
+  );
   return (
-    <Accordion variant="separated" chevronPosition="left">
-      <Accordion.Item value="defaults">
-        <Accordion.Control>
-          {words.say("admin.queue.defaults")}
-          <Text size="sm">{describeDefaults(words, props.defaults)}</Text>
-        </Accordion.Control>
-        <Accordion.Panel>
-          <Text size="sm" mb="xs">
-            {words.say("admin.queue.defaults.hint")}
-          </Text>
-          <DefaultsFields {...props} />
-        </Accordion.Panel>
-      </Accordion.Item>
-    </Accordion>
+    <AdvancedSection title={title}>
+      <Text size="sm">{words.say("admin.queue.defaults.hint")}</Text>
+      <DefaultsFields {...props} />
+    </AdvancedSection>
   );
 }
 

@@ -6,7 +6,6 @@ import type { SiteDevice, SiteTerminal } from "../../../daemon/features/terminal
 import { nameDevice } from "../../../daemon/words/device-names.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
-import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -42,7 +41,7 @@ const trialPollMs = 1_500;
 
 export function DeviceRecord({ terminal, device }: Props & { readonly device: SiteDevice }) {
   const words = useWords();
-  const { say, date, language } = words;
+  const { say, when, language } = words;
   const { name, kind, state, sentence, detail, changedAt, heardAt, droppedAt, droppedAs, profile, payment } =
     device;
   const { tone, label } = describeDevice(words, device);
@@ -56,7 +55,7 @@ export function DeviceRecord({ terminal, device }: Props & { readonly device: Si
       <Group gap="xs">
         <Text fw={550}>{nameDevice(language, device)}</Text>
         <StatusBadge tone={tone}>{label}</StatusBadge>
-        {changedAt && <Hint>{say("admin.terminal.device.since", { at: date(changedAt) })}</Hint>}
+        {changedAt && <Hint>{say("admin.terminal.device.since", { at: when(changedAt) })}</Hint>}
       </Group>
       {payment?.simulated && <Hint>{say("payment-device.simulated")}</Hint>}
       {state !== "ready" && <Text size="sm">{sentence ?? say("devices.box-silent")}</Text>}
@@ -65,8 +64,8 @@ export function DeviceRecord({ terminal, device }: Props & { readonly device: Si
           {say(`devices.trial.${heardAt === heardBefore ? kind : "passed"}`)}
         </Alert>
       )}
-      {heardAt && <Text size="sm">{say("admin.terminal.device.heard", { at: date(heardAt) })}</Text>}
-      {droppedAt && <Text size="sm">{say(droppedTextKeyOf(droppedAs), { at: date(droppedAt) })}</Text>}
+      {heardAt && <Text size="sm">{say("admin.terminal.device.heard", { at: when(heardAt) })}</Text>}
+      {droppedAt && <Text size="sm">{say(droppedTextKeyOf(droppedAs), { at: when(droppedAt) })}</Text>}
       {mayChange && payment && <PaymentDevice terminal={terminal} device={address} payment={payment} />}
       {mayChange && kind === "reader" && <ReaderProfile device={address} profile={profile} />}
       <AdvancedSection>{[name, payment?.address, detail].filter(Boolean).join(" · ")}</AdvancedSection>
@@ -87,8 +86,7 @@ const droppedTextKeyOf = (reason: SiteDevice["droppedAs"]) =>
 
 function NetworkReaderForm({ terminal }: Props) {
   const { say } = useWords();
-  const form = useFields({ address: undefined as string | undefined });
-  const { address } = form.values;
+  const [address, setAddress] = useState<string>();
   const add = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
     (readerAddress: string) => ({
@@ -96,12 +94,12 @@ function NetworkReaderForm({ terminal }: Props) {
       ...atBoxOf(terminal),
       body: { address: readerAddress.trim() },
     }),
-    () => form.setValues({ address: undefined }),
+    () => setAddress(undefined),
   );
   if (address === undefined)
     return (
       <Group>
-        <Button variant="default" onClick={() => form.setValues({ address: "" })}>
+        <Button variant="default" onClick={() => setAddress("")}>
           {say("admin.reader.network")}
         </Button>
       </Group>
@@ -112,10 +110,10 @@ function NetworkReaderForm({ terminal }: Props) {
         label={say("admin.reader.address")}
         description={say("admin.reader.address.hint")}
         placeholder="10.0.0.9:4001"
-        {...form.bind("address")}
+        data-path="address"
+        change={setAddress}
         value={address}
-        autoComplete="off"
-        spellCheck={false}
+        isVerbatim
         required
         withAsterisk={false}
         data-autofocus
