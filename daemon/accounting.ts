@@ -23,6 +23,7 @@ import { sendGuarded } from "./state/request-safeguards.ts";
 import { Fault } from "./runtime/faults.ts";
 import type { Command, CommandName, Outcome } from "./state/commands.ts";
 import { type EndedJob, JobIndex } from "./state/job-index.ts";
+import { type Fact, isLimitKey } from "./state/facts.ts";
 import { KeptRecords } from "./state/kept-records.ts";
 import { keys, type OutboxRow, type Records } from "./state/keys.ts";
 import { listTextWrites, parseStored } from "./state/long-records.ts";
@@ -31,33 +32,6 @@ import { type Answer, answerQuery, type Query, type QueryName } from "./state/qu
 import type { StateReader } from "./state/reader.ts";
 import { prepareRights } from "./state/rights.ts";
 import { hasTables } from "./state/tables.ts";
-
-/** A change to the replicated state. Subscribers receive changes in the order of their commits. */
-export type Fact =
-  /** A job changed. `before` is its previous owner, set only if the owner changed. */
-  | {
-      readonly kind: "job";
-      readonly revision: number;
-      readonly job: Job;
-      readonly ended: boolean;
-      readonly before?: UserId;
-    }
-  /** The set-up or the feature level changed, or a person was erased. */
-  | { readonly kind: "config"; readonly revision: number }
-  /** A box was added to the cluster, removed or changed. */
-  | { readonly kind: "boxes"; readonly revision: number }
-  /** A user received or confirmed a message, or one of their print-room orders changed. */
-  | { readonly kind: "message"; readonly revision: number; readonly user: UserId }
-  /**
-   * New ledger rows were committed to the store, where they wait to be copied to the ledger. `users` are the
-   * users whose accounts or jobs they concern, `purses` the budgets.
-   */
-  | {
-      readonly kind: "rows";
-      readonly revision: number;
-      readonly users: ReadonlySet<UserId>;
-      readonly purses?: ReadonlySet<string>;
-    };
 
 export interface Accounting {
   /**
@@ -457,6 +431,7 @@ export class BoxAccounting implements Accounting {
     }
     if (rows.length > 0)
       this.#notify({ kind: "rows", revision, users: usersOf(rows), purses: pursesOf(rows) });
+    else if (changes.some(({ key }) => isLimitKey(key))) this.#notify({ kind: "limits", revision });
     this.#applied = revision;
     // Commands may be decided by different boxes and answered out of order, so the waiting callers are not
     // sorted by revision.

@@ -3,7 +3,7 @@
 import { type IncomingMessage, STATUS_CODES } from "node:http";
 import type { FastifyInstance } from "fastify";
 import { type WebSocket, WebSocketServer } from "ws";
-import type { Fact } from "../accounting.ts";
+import type { Fact } from "../state/facts.ts";
 import type { Core } from "../core.ts";
 import type { UserId } from "../domain/ids.ts";
 import { budgetOwnerOf } from "../domain/limits/purse.ts";
@@ -133,6 +133,7 @@ export function addLive(
 }
 
 function concerns(fact: Fact, listener: Listener): boolean {
+  if (fact.kind === "limits") return false;
   if (listener === "all" || fact.kind === "config") return true;
   if (fact.kind === "boxes") return false;
   if (fact.kind === "message") return fact.user === listener.user;

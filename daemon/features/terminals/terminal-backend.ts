@@ -223,6 +223,7 @@ export function createTerminalService({
         accounting.follow((fact) => {
           if (
             fact.kind === "config" ||
+            fact.kind === "limits" ||
             (fact.kind === "job" && isShown(fact.job.sender.user)) ||
             fact.kind === "rows"
           )
