@@ -91,7 +91,18 @@ function SuspendedRow({ entry }: { readonly entry: SuspendedRowView }) {
         )}
       </Group>
       <ProblemNotice error={book.error} />
-      {isWritingOff && <ReasonForm label={say("suspense.reason")} description={say("suspense.write-off.what")} submit={say("suspense.write-off")} action={writeOff}><Button variant="default" onClick={() => setWritingOff(false)}>{say("page.cancel")}</Button></ReasonForm>}
+      {isWritingOff && (
+        <ReasonForm
+          label={say("suspense.reason")}
+          description={say("suspense.write-off.what")}
+          submit={say("suspense.write-off")}
+          action={writeOff}
+        >
+          <Button variant="default" onClick={() => setWritingOff(false)}>
+            {say("page.cancel")}
+          </Button>
+        </ReasonForm>
+      )}
     </Stack>
   );
 }

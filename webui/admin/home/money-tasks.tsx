@@ -24,9 +24,17 @@ export function RefundLine({ task: { reservation, name, pages, amount, reason, a
   const [isRefusing, refusal] = useDisclosure(false);
   const route = "PUT /api/v1/refund-requests/{reservation}";
   const params = { reservation };
-  const grant = useApiAction(route, { params, body: { pages, reason: say("home.refund.granted") } }, { toast: (request) => say("home.refund.done", { name, refund: describeDecision(words, request) }) });
-  const refuse = useApiAction(route, (answer: string) => ({ params, body: { amount: 0, reason: answer } }), { toast: () => say("home.refund.refused", { name }) });
-  const refusalForm = isRefusing && <ReasonForm label={say("refunds.decide.reason")} submit={say("home.refund.refuse")} action={refuse} />;
+  const grant = useApiAction(
+    route,
+    { params, body: { pages, reason: say("home.refund.granted") } },
+    { toast: (request) => say("home.refund.done", { name, refund: describeDecision(words, request) }) },
+  );
+  const refuse = useApiAction(route, (answer: string) => ({ params, body: { amount: 0, reason: answer } }), {
+    toast: () => say("home.refund.refused", { name }),
+  });
+  const refusalForm = isRefusing && (
+    <ReasonForm label={say("refunds.decide.reason")} submit={say("home.refund.refuse")} action={refuse} />
+  );
   return (
     <TaskLine
       tone="held"
@@ -59,8 +67,14 @@ export function ShortageLine({ task }: TaskOf<"shortage">) {
   const { say, money } = useWords();
   const [isOpen, { toggle }] = useDisclosure(false);
   const mayExplain = usePermissions()("money.correct");
-  const explain = useApiAction("POST /api/v1/tills/{till}/explanations", (reason: string) => ({ params: { till }, body: { line, reason } }), { toast: () => say("home.shortage.done") });
-  const form = isOpen && <ReasonForm label={say("home.shortage.reason")} submit={say("home.shortage.save")} action={explain} />;
+  const explain = useApiAction(
+    "POST /api/v1/tills/{till}/explanations",
+    (reason: string) => ({ params: { till }, body: { line, reason } }),
+    { toast: () => say("home.shortage.done") },
+  );
+  const form = isOpen && (
+    <ReasonForm label={say("home.shortage.reason")} submit={say("home.shortage.save")} action={explain} />
+  );
   return (
     <TaskLine
       tone="held"

@@ -22,11 +22,7 @@ export function LeaseCard({ printer }: { readonly printer: string }) {
     <Section
       title={say("lease.title")}
       beside={lease && say("lease.until", { day: formatIsoDay(language, lease.ends) })}
-      aside={
-        <SectionLink href={href}>
-          {say(lease ? "lease.open" : "lease.add")}
-        </SectionLink>
-      }
+      aside={<SectionLink href={href}>{say(lease ? "lease.open" : "lease.add")}</SectionLink>}
     >
       {lease ? <IncludedPages lease={lease} /> : <Text c="dimmed">{say("lease.none.hint")}</Text>}
     </Section>

@@ -50,7 +50,7 @@ export const Verdict = ({ tone, answer, children }: VerdictProps) => (
   <Group gap="xs" wrap="nowrap">
     <Glyph Icon={toneIcons[tone]} tone={tone} />
     <Text fz={16}>
-      <b>{answer}</b> {children}
+      <b>{answer}</b> <span>{children}</span>
     </Text>
   </Group>
 );

@@ -151,7 +151,11 @@ function UnitTabs({ unit }: Props) {
             may("reports.see") && {
               key: "use",
               label: say("unit.use"),
-              panel: <Stack mt="md"><ReportExcerpt query={{ [kind]: name }} /></Stack>,
+              panel: (
+                <Stack mt="md">
+                  <ReportExcerpt query={{ [kind]: name }} />
+                </Stack>
+              ),
             },
           !isSite && {
             key: "limits",

@@ -42,7 +42,7 @@ export function PrinterCondition({ printer }: { readonly printer: PrinterView })
         {history && <PrinterCounters printer={printer.name} reading={reading} counter={counter} />}
         <LeaseCard printer={printer.name} />
         <Section title={say("printer.history")} beside={jams} aside={history && <JamDays {...history} />}>
-          {!history && (<Pending error={error} height={96} />)}
+          {!history && <Pending error={error} height={96} />}
           {history?.total === 0 && <Text c="dimmed">{say("printer.history.none")}</Text>}
           {history && history.total > 0 && (
             <Timeline name={say("printer.history")} isTight>

@@ -20,11 +20,22 @@ export function PayOutForm({ till, person, done }: Props) {
   const { amount = 0, reason } = form.values;
   const payOut = useApiAction(
     "POST /api/v1/tills/{till}/payouts",
-    (paid: number) => ({ params: { till: till.name }, body: { login: person.login, amount: paid, reason: reason.trim() } }),
-    ({ receipt, balance }, paid) => done(say("till.paid-out", { name: person.name, amount: money(paid), balance: money(balance), receipt })),
+    (paid: number) => ({
+      params: { till: till.name },
+      body: { login: person.login, amount: paid, reason: reason.trim() },
+    }),
+    ({ receipt, balance }, paid) =>
+      done(
+        say("till.paid-out", { name: person.name, amount: money(paid), balance: money(balance), receipt }),
+      ),
   );
   return (
-    <Form action={payOut} isReady={amount > 0 && reason.trim() !== ""} onSubmit={() => payOut.mutate(amount)} gap="sm">
+    <Form
+      action={payOut}
+      isReady={amount > 0 && reason.trim() !== ""}
+      onSubmit={() => payOut.mutate(amount)}
+      gap="sm"
+    >
       <Group gap="sm" align="end" wrap="nowrap">
         <MoneyInput
           w={150}

@@ -86,7 +86,15 @@ export function LastReceipts({ till }: { readonly till: TillView }) {
       </Aside>
       <Aside title={say("till.undo")} close={() => setReceiptToReverse(undefined)}>
         {receiptToReverse && (
-          <ReasonForm label={say("admin.credit.reason")} description={say("till.undo.counted", { name: receiptToReverse.name, amount: money(receiptToReverse.amount) })} submit={say("till.undo")} action={{ ...undo, mutate: (reason) => undo.mutate({ payment: receiptToReverse.id, reason }) }} />
+          <ReasonForm
+            label={say("admin.credit.reason")}
+            description={say("till.undo.counted", {
+              name: receiptToReverse.name,
+              amount: money(receiptToReverse.amount),
+            })}
+            submit={say("till.undo")}
+            action={{ ...undo, mutate: (reason) => undo.mutate({ payment: receiptToReverse.id, reason }) }}
+          />
         )}
       </Aside>
     </Section>

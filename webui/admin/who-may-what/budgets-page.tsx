@@ -68,7 +68,12 @@ export function BudgetsPage() {
 const maxLive = 50;
 const isCostly = (list?: { budgets: unknown[] }): boolean => (list?.budgets.length ?? 0) > maxLive;
 
-export const useBudgets = () => useApi("GET /api/v1/budgets", { query: { outlook: true }, meta: { isCostly }, refetchInterval: slowPollMs });
+export const useBudgets = () =>
+  useApi("GET /api/v1/budgets", {
+    query: { outlook: true },
+    meta: { isCostly },
+    refetchInterval: slowPollMs,
+  });
 
 /** The part of this year's money that a budget has spent. */
 function shareSpent({ balance, outlook }: BudgetView): number {
