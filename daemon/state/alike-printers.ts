@@ -89,7 +89,7 @@ const readPrinterKinds = deriveFrom("/q/printer/", (printers) => new PrinterKind
 /**
  * Maps each printer's name, without capitals and accents, to a text that says which rules name it, and how.
  */
-function listNamingRules(rules: readonly Rule[]): ReadonlyMap<string, string> {
+export function listNamingRules(rules: readonly Rule[]): ReadonlyMap<string, string> {
   const named = new Map<string, string>();
   const add = (name: string, mark: string): void =>
     void named.set(foldForSearch(name), `${named.get(foldForSearch(name)) ?? ""} ${mark}`);

@@ -1,11 +1,12 @@
 // Counts the people who cannot print until an administrator acts, by cause. It ignores a used-up quota, which
-// renews by itself, and a single empty account, which its owner can top up.
-import { type Obstacle, obstacles } from "../domain/limits/group-overview.ts";
+// renews by itself, a single empty account, which its owner can top up, and all empty accounts where people prepay.
+import { type Obstacle, obstacles } from "../domain/limits/print-terms.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import type { Reach } from "../domain/access/role-permissions.ts";
 import { sumAll } from "../domain/sum.ts";
 import { keys } from "./keys.ts";
-import { PrintObstacles } from "./print-obstacles.ts";
+import { createPrepayTest, PersonKinds } from "./person-kinds.ts";
+import { SampleSite } from "./sample-site.ts";
 import type { StateReader } from "./reader.ts";
 
 export interface BlockedPeople {
@@ -21,22 +22,24 @@ const maxNamedUnits = 2;
 const noUnit = "";
 
 export function* countBlockedPeople(state: StateReader, within: Reach): LongWork<BlockedPeople[]> {
+  const site = new SampleSite(state);
   // Without a printer nobody can print, which the box reports as a finding of its own.
-  if ([...state.scan("/q/printer/", { limit: 1 })].length === 0) return [];
-  const judge = new PrintObstacles(state, "until-refill");
+  if (!site.hasPrinters) return [];
+  const prepays = createPrepayTest(site.state);
+  const kinds = new PersonKinds(site, (samples) => {
+    const hindrance = samples.findHindrance();
+    return { hindrance: hindrance?.obstacle === "credit" && prepays(samples.choice) ? undefined : hindrance };
+  });
   const blocked: { obstacle: Obstacle; unit: string; people: number }[] = [];
   const printingUnits = new Set<string>();
-  for (const { richest, people, department, groups } of yield* state.people.cohorts(
-    within,
-    judge.exceptions,
-  )) {
+  for (const { kind, members, department, groups } of yield* kinds.listCohorts(within)) {
     yield;
-    if (!state.get(keys.user(richest.id))) continue;
+    const { hindrance } = kind;
     const unit = findUnitTitle(state, department, groups[0]);
-    const obstacle = judge.find(richest);
-    if (obstacle) blocked.push({ obstacle, unit, people });
+    const people = hindrance ? members.filter(({ funds }) => funds < hindrance.missing).length : 0;
+    if (hindrance && people > 0) blocked.push({ obstacle: hindrance.obstacle, unit, people });
     // People without a unit, such as administrators, count as out of credit only if nobody can print.
-    else printingUnits.add(unit).add(noUnit);
+    if (people < members.length) printingUnits.add(unit).add(noUnit);
   }
   return obstacles.flatMap((obstacle) => {
     const sizes = new Map<string, number>();

@@ -38,10 +38,10 @@ export function entitlementOf(
   };
 }
 
-export function computeCurrentCredit(records: KeyReader, id: UserId, today: number): Credit | undefined {
+export function computeCurrentCredit(records: KeyReader, id: UserId, today: number, user = records.get(keys.user(id))): Credit | undefined {
   const before = records.get(keys.account(userAccount(id)));
   if (!before) return undefined;
-  const entitlement = entitlementOf(records, records.get(keys.user(id)), before);
+  const entitlement = entitlementOf(records, user, before);
   const account = listDueGrantSteps(before, entitlement, today).at(-1)?.after ?? before;
   return { account, isDue: account !== before, ...defined({ plan: entitlement.plan }) };
 }

@@ -1,59 +1,89 @@
-// Reads from the state what the overview of groups is made of.
-import { expandGroups } from "../domain/people/group-nesting.ts";
-import type { Cohort, GroupFacts } from "../domain/limits/group-overview.ts";
-import type { LongWork } from "../domain/long-work.ts";
+// Reads from the state what the overview of groups is made of: the settings, and the sample jobs of each kind of person.
+import { isWithinReach, type Reach } from "../domain/access/role-permissions.ts";
+import { defined } from "../domain/defined.ts";
+import type { UserId } from "../domain/ids.ts";
 import { pricesAt } from "../domain/jobs/price.ts";
-import type { Purse } from "../domain/limits/purse.ts";
-import { maySeePrinter, type Reach } from "../domain/access/role-permissions.ts";
-import { foldForSearch } from "../domain/search-text.ts";
-import { activityOf } from "./activities.ts";
-import { readNesting } from "./groups.ts";
+import type { GroupFacts } from "../domain/limits/group-overview.ts";
+import { describeLikeness, type Members, type Outcome } from "../domain/limits/group-tally.ts";
+import { quotaAccount, spanAt, termsOf } from "../domain/limits/quota.ts";
+import { type LongWork, mapInSteps } from "../domain/long-work.ts";
 import { keys } from "./keys.ts";
-import { calendarOf } from "./place-time.ts";
-import { PrintObstacles } from "./print-obstacles.ts";
-import { findPresetPurse } from "./purse-choice.ts";
+import { listOverrulings } from "./overruled-settings.ts";
+import { type Cohort, createPrepayTest, PersonKinds } from "./person-kinds.ts";
+import { storedQuotaAccount } from "./quota-usage.ts";
 import type { StateReader } from "./reader.ts";
+import type { CountedLimit } from "./remaining-quota.ts";
 import { prepareRights, readAllRights } from "./rights.ts";
 import { readRuleBook } from "./rule-books.ts";
+import type { Hindrance, SamplePrints } from "./sample-prints.ts";
+import { anyDepartment, SampleSite } from "./sample-site.ts";
 import { readTable } from "./tables.ts";
 import { listStoredUnits } from "./units.ts";
 
+interface Kind extends Outcome {
+  readonly hindrance: Hindrance | undefined;
+  readonly prepays: boolean;
+  /** The limits whose last change may wait for the next period. */
+  readonly changed: readonly (CountedLimit & ReturnType<typeof spanAt>)[];
+}
+
 export function* readGroupFacts(state: StateReader, within: Reach): LongWork<GroupFacts> {
   yield* prepareRights(state);
-  const facts = {
+  const site = new SampleSite(state, within);
+  const kinds = new PersonKinds(site, createSummarizer(site));
+  const members: Members[] = [];
+  for (const cohort of yield* kinds.listCohorts(within)) members.push(...(yield* toMembers(state, cohort)));
+  return {
     units: listStoredUnits(state, "group"),
     rights: readAllRights(state),
     quotas: readTable(state, "group-quotas").values(),
     payers: readTable(state, "group-payers").values(),
     rules: readRuleBook(state)?.rules ?? [],
-    calendar: calendarOf(state),
     prices: [...state.scan("/q/price/")].map((profile) => pricesAt(profile, state.at)),
-    printers: [...state.scan("/q/printer/")].filter((printer) => maySeePrinter(within, printer)),
+    members,
+    // An operator learns nothing of the budget and the quota of a department beyond their reach.
+    imagine: (groups, department = anyDepartment) =>
+      kinds.imagine({ groups, department: isWithinReach(within, { department }) ? department : anyDepartment }),
   };
-  yield;
-  return { ...facts, cohorts: yield* listCohorts(state, facts, within) };
 }
 
-type Settings = Pick<GroupFacts, "payers" | "printers">;
-
-/** Each cohort is read when it is asked for, so the state may have changed since it was counted. */
-function* listCohorts(state: StateReader, settings: Settings, within: Reach): LongWork<Iterable<Cohort>> {
-  const obstacles = new PrintObstacles(state, "ever");
-  const apart = obstacles.exceptions;
-  const nesting = readNesting(state);
-  const paidGroups = new Set(settings.payers.map(({ owner }) => foldForSearch(owner.name)));
-  const purses = new Map<string, Purse>();
-  return (yield* state.people.cohorts(within, apart)).flatMap((cohort) => {
-    const { richest, people, department, activities } = cohort;
-    const user = state.get(keys.user(richest.id));
-    if (!user) return [];
-    const groups = expandGroups(nesting, cohort);
-    const paid = groups.filter((name) => paidGroups.has(foldForSearch(name)));
-    const key = apart.has(richest.id) ? richest.id : JSON.stringify([department, activities, paid]);
-    const purse = purses.get(key) ?? findPresetPurse(state, user, activityOf(state, user, undefined)).purse;
-    purses.set(key, purse);
-    // A site that has no printer yet needs no warning on every card.
-    const findObstacle = () => (settings.printers.length > 0 ? obstacles.find(richest) : undefined);
-    return [{ groups, people, purse, findObstacle }];
-  });
+function createSummarizer(site: SampleSite): (samples: SamplePrints) => Kind {
+  const prepays = createPrepayTest(site.state);
+  return (samples) => {
+    const { choice } = samples;
+    const terms = samples.describeTerms();
+    return {
+      terms,
+      likeness: describeLikeness(terms),
+      purse: choice.purse,
+      overrulings: listOverrulings(site, samples),
+      // A site that has no printer yet needs no warning on every card.
+      hindrance: site.hasPrinters ? samples.findHindrance() : undefined,
+      prepays: prepays(choice),
+      changed: samples
+        .listLimits()
+        .filter(({ isIdle, quota: { now, version = 1 } }) => !isIdle && !now && version > 1)
+        .map((limit) => ({ ...limit, ...spanAt(limit.quota, site.state.at) })),
+    };
+  };
 }
+
+/** Divides a cohort by the day from which its changed quotas apply. */
+function* toMembers(state: StateReader, { kind, groups, members }: Cohort<Kind>): LongWork<Members[]> {
+  const { hindrance, prepays, changed } = kind;
+  const isStuck = hindrance && !hindrance.awaitsRefill && members.every(({ funds }) => funds < hindrance.missing);
+  const cause = isStuck ? hindrance.obstacle : undefined;
+  const obstacle = cause === "credit" && prepays ? ("unpaid" as const) : cause;
+  const days = yield* mapInSteps(members, ({ id }) => findLaterStart(state, changed, id));
+  return Array.from(
+    Map.groupBy(members, (_, n) => days[n]),
+    ([laterFrom, people]) => ({ groups, people, outcome: kind, ...defined({ obstacle, laterFrom }) }),
+  );
+}
+
+const findLaterStart = (state: StateReader, changed: Kind["changed"], id: UserId): string | undefined =>
+  changed.find((limit) => {
+    const owner = limit.owner.kind === "user" ? { ...limit.owner, name: id } : limit.owner;
+    const account = state.get(keys.quotaUsage(owner))?.accounts[limit.unit] ?? quotaAccount(owner, limit.unit, limit.first);
+    return termsOf(limit, limit.next, storedQuotaAccount(state, account)).limit !== limit.limit;
+  })?.next;

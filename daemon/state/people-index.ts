@@ -19,7 +19,6 @@ import { type Block, SearchTexts } from "./search-texts.ts";
 import { SortedIndex, type SortPosition } from "./sorted-index.ts";
 import {
   isLabelWithin,
-  listUnitNames,
   noUnits,
   type UnitLabel,
   UnitLabels,
@@ -43,6 +42,8 @@ const searchedColumns = ["login", "name", "department", "groups"] as const;
 /** What a test of people is given of each. */
 export interface IndexedPerson {
   readonly id: UserId;
+  /** Without capitals and accents. */
+  readonly login: string;
   /** The same object for people with the same site, groups, department and activities. */
   readonly belonging: object;
   /** Their credit with what is lent to boxes, or a huge number if it has no limit. */
@@ -81,16 +82,6 @@ export interface PeoplePage {
   readonly total: number;
   /** Cursor for the next page; absent on the last page. */
   readonly next?: SortPosition;
-}
-
-/** People with the same units. */
-export interface PeopleCohort {
-  /** The one with the most credit. */
-  readonly richest: IndexedPerson;
-  readonly people: number;
-  readonly groups: readonly string[];
-  readonly department: string | undefined;
-  readonly activities: readonly string[];
 }
 
 /**
@@ -277,30 +268,6 @@ export class PeopleIndex {
   closedWithLogin(login: string): readonly { readonly id: UserId; readonly owed: boolean }[] {
     this.#closedByLogin ??= Map.groupBy(this.#closedPeople, (person) => person.login);
     return this.#closedByLogin.get(foldForSearch(login)) ?? [];
-  }
-
-  /**
-   * Divides the active people that an operator may see into sets with the same site, groups, department and
-   * activities. Each person of `apart` makes a set alone.
-   */
-  *cohorts(within: Reach, apart: ReadonlySet<string>): LongWork<IteratorObject<PeopleCohort>> {
-    const found = new Map<UnitLabel | Person, { richest: Person; people: number }>();
-    let seen = 0;
-    for (const person of this.#people.values()) {
-      if (++seen % 1_000 === 0) yield;
-      if (person.closed || !isLabelWithin(person.belonging, within)) continue;
-      const key = apart.has(person.id) ? person : person.belonging;
-      const cohort = found.get(key) ?? { richest: person, people: 0 };
-      if (cohort.people++ === 0) found.set(key, cohort);
-      if (person.funds > cohort.richest.funds) cohort.richest = person;
-    }
-    return found.values().map(({ richest: { id, belonging, funds }, people }) => ({
-      richest: { id, belonging, funds },
-      people,
-      groups: listUnitNames(belonging, "group"),
-      department: belonging.departmentName,
-      activities: listUnitNames(belonging, "activity"),
-    }));
   }
 
   /** Lists the departments that have an active member of a group. */

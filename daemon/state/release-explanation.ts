@@ -121,6 +121,11 @@ export class Rehearsal {
     return view.get(keys.job(heldAgain ? job.id : restIdOf(job.id)));
   }
 
+  /** Returns what the decision of one release finds, from which its steps are told. It sets nothing aside. */
+  examine(job: Job, printer: PrinterName): ReleaseFindings {
+    return this.#decide(this.#openView(), { job, printer, ticket: job.ticket });
+  }
+
   /** Adds a made-up user without credit to the scratch state. */
   imagine(user: User): void {
     this.#held.set(keys.user(user.id), user);
@@ -205,7 +210,9 @@ export class Rehearsal {
       ticket: "ticket" in change ? change.ticket : release.ticket,
     });
     if (found.refusal || !found.priced) return undefined;
-    return { ...change, quote: found.priced.quote, steps: this.#listSteps(open(), user, found) };
+    const { quote } = found.priced;
+    const isOffered = change.way === "other-payer" && quote.total === 0 && quote.offered?.use.pages;
+    return { ...change, ...(isOffered ? { isOffered: true } : {}), quote, steps: this.#listSteps(open(), user, found) };
   }
 
   #findWays(release: PlannedRelease, { print, priced, refusal }: ReleaseFindings): readonly WayOut[] {

@@ -45,11 +45,12 @@ export function buildTrialJob(user: UserId, queue: QueueName, document: TrialDoc
 
 const modeOrder: readonly Queue["mode"][] = ["pull", "direct", "tracked"];
 
-/** Finds the queue by which people most likely reach a printer: an open one, and a pull queue before others. */
+/** Puts open queues first, and among them pull queues. */
+export const sortByUsualness = (queues: readonly Queue[]): Queue[] =>
+  queues.toSorted(
+    (a, b) => Number(!!a.closed) - Number(!!b.closed) || modeOrder.indexOf(a.mode) - modeOrder.indexOf(b.mode),
+  );
+
+/** Finds the queue by which people most likely reach a printer. */
 export const findUsualQueue = (queues: readonly Queue[], printer: PrinterName): Queue | undefined =>
-  queues
-    .filter(({ printers }) => printers.includes(printer))
-    .sort(
-      (a, b) =>
-        Number(!!a.closed) - Number(!!b.closed) || modeOrder.indexOf(a.mode) - modeOrder.indexOf(b.mode),
-    )[0];
+  sortByUsualness(queues.filter(({ printers }) => printers.includes(printer)))[0];

@@ -44,8 +44,8 @@ export type ReleaseChange =
   | { readonly way: "fewer-copies"; readonly ticket: Ticket; readonly copies: number }
   /** One copy of the first `pages` of the chosen pages. */
   | { readonly way: "fewer-pages"; readonly ticket: Ticket; readonly pages: number }
-  /** `title` is that of a budget's department or activity. */
-  | { readonly way: "other-payer"; readonly purse: Purse; readonly title?: string }
+  /** `title` is that of a budget's department or activity. `isOffered`: offered pages cover the whole job. */
+  | { readonly way: "other-payer"; readonly purse: Purse; readonly title?: string; readonly isOffered?: true }
   /** `tills` are the titles of a few places that take money. `online` is set if the portal does. */
   | {
       readonly way: "add-credit";

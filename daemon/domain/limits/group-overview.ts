@@ -1,44 +1,23 @@
-// Sums up, for each group, what is set for it and what that comes to for its people. Pure. Its time grows with
-// the number of different sets of groups that people have, not with the number of people.
-import { defaultRightsGroup, type Rights, saysOnlyNever } from "./access-right.ts";
+// Makes the card of each group: what is set for it, and what the sample jobs of its people came to. Pure.
+import { defaultRightsGroup, type GroupRights, type Rights, saysOnlyNever } from "./access-right.ts";
 import { defined } from "../defined.ts";
-import {
-  type Disagreement,
-  findDisagreements,
-  type GroupSettings,
-  type Members,
-  type MembersByGroup,
-  type Surroundings,
-} from "./group-disagreements.ts";
-import { expandGroups, type Nesting } from "../people/group-nesting.ts";
+import { countPeople, type Exception, type Loss, type Members, nameSetting, type Outcome, tallyLosses, tallyTerms } from "./group-tally.ts";
+import { expandGroups, includesGroup, type Nesting } from "../people/group-nesting.ts";
 import type { LongWork } from "../long-work.ts";
 import type { Unit } from "../people/organisational-unit.ts";
 import type { PriceProfile } from "../jobs/price.ts";
 import type { Rule } from "./print-rule.ts";
-import { countOpenPrinters } from "./printer-access.ts";
+import { type Obstacle, type Overruling, type PrintTerms, type TermTopic, termTopics } from "./print-terms.ts";
 import type { OwnedPayerSetting, Purse } from "./purse.ts";
 import type { Quota } from "./quota.ts";
 import { foldForSearch } from "../search-text.ts";
 
-/** What keeps a person from printing even one page, however long they wait. */
-export const obstacles = ["right", "quota", "budget", "credit"] as const;
-export type Obstacle = (typeof obstacles)[number];
-
-/** People who are treated alike. */
-export interface Cohort {
-  /** All their groups, nearest first. */
-  readonly groups: readonly string[];
-  readonly people: number;
-  /** Pays unless they choose another. */
-  readonly purse: Purse;
-  /** Returns undefined if any of them can print. Called only where the answer can change a card. */
-  readonly findObstacle: () => Obstacle | undefined;
-}
-
-export interface GroupFacts extends Surroundings {
+export interface GroupFacts {
   /** The groups that have a record. */
   readonly units: readonly Unit[];
-  readonly cohorts: Iterable<Cohort>;
+  readonly members: readonly Members[];
+  /** Returns the outcome of somebody who is only in these groups, and in this department. */
+  readonly imagine: (groups: readonly string[], department: string | undefined) => Outcome;
   readonly rights: Rights;
   readonly quotas: readonly Quota[];
   readonly payers: readonly OwnedPayerSetting[];
@@ -47,27 +26,52 @@ export interface GroupFacts extends Surroundings {
   readonly prices: readonly PriceProfile[];
 }
 
-export interface GroupCard extends Omit<GroupSettings, "payer"> {
+/** A group with what is set for it. */
+interface Group {
   /** `*` for everybody. */
-  readonly name: string;
-  readonly title: string;
+  name: string;
+  title: string;
   /** The number of groups above it in the list. A group with several parents is listed under the first. */
-  readonly depth: number;
-  readonly parents: readonly string[];
-  readonly people: number;
-  readonly payer?: OwnedPayerSetting;
+  depth: number;
+  parents: readonly string[];
+  /** The department whose people are in it. */
+  department?: string;
+  members: Members[];
+  rights?: GroupRights;
   /** The name of its row in the rights, which may differ from `name` in capitals and accents. */
-  readonly rightsRow?: string;
+  rightsRow?: string;
+  quota?: Quota;
+  payer?: OwnedPayerSetting;
+  /** Its share of the price in permille, by price profile. */
+  shares?: ReadonlyMap<string, number>;
+  /** The ids of the rules that name it or its department. For everybody: those that name nobody. */
+  rules: string[];
+}
+
+/** A loss to another group, for the people who are in both. */
+interface Disagreement extends Pick<Overruling, "about" | "function" | "never" | "offers"> {
+  readonly winner: string;
+  readonly people: number;
+  /** Set if these are the only people who would gain the right if the winner said `no` instead of `never`. */
+  readonly freesOnlyThem?: true;
+}
+
+export interface GroupCard extends Readonly<Group> {
+  readonly people: number;
+  /** What holds for most of its people, or would for the first. */
+  readonly terms: PrintTerms;
+  /** The topics on which the card of its first parent says the same. */
+  readonly inherits: readonly TermTopic[];
+  readonly exceptions: readonly Exception[];
+  /** Its settings that lose, with the title of what wins. `isVoid` says that one holds for none of its people. */
+  readonly losses: readonly (Loss & { readonly isVoid: boolean })[];
   /** The number of printers at which somebody who is only in this group, and those around it, may print. */
   readonly openPrinters: number;
   /** The purses that pay for its people, whatever setting chose them. */
   readonly purses: readonly Purse[];
-  /** The ids of the rules that name it. For everybody: those that name nobody. */
-  readonly rules: readonly string[];
-  /** Where it loses to another group, with the groups under the names of their cards. */
   readonly disagreements: readonly Disagreement[];
   /** Set if it has people and none of them can print, unless its first parent has the same obstacle. */
-  readonly obstacle?: Obstacle;
+  readonly obstacle?: Obstacle | "unpaid";
 }
 
 export interface GroupOverview {
@@ -75,169 +79,160 @@ export interface GroupOverview {
   readonly cards: readonly GroupCard[];
 }
 
-type Draft = { -readonly [K in keyof GroupCard]: GroupCard[K] } & {
-  readonly key: string;
-  readonly paidBy: Set<Purse>;
-  canPrint: boolean;
-};
+const openGroup = (name: string): Group => ({ name, title: name, depth: 0, parents: [], members: [], rules: [] });
 
-const openDraft = (name: string): Draft => ({
-  key: foldForSearch(name),
-  name,
-  title: name,
-  depth: 0,
-  parents: [],
-  people: 0,
-  openPrinters: 0,
-  purses: [],
-  rules: [],
-  disagreements: [],
-  paidBy: new Set(),
-  canPrint: false,
-});
+/** The groups, by their names without capitals and accents. */
+class Groups extends Map<string, Group> {
+  readonly everybody = openGroup(defaultRightsGroup);
+  readonly #nesting: Nesting = { parentsOf: (name) => this.of(name).parents, groupsOfDepartment: () => [] };
+  readonly #banned = new Map<string, number>();
 
-/** The cards under construction, by the group's name without capitals and accents. */
-class Drafts extends Map<string, Draft> {
-  readonly everybody = openDraft(defaultRightsGroup);
+  /** Returns a group, which is added if there is none. */
+  of(name: string): Group {
+    const group = this.get(foldForSearch(name)) ?? openGroup(name);
+    this.set(foldForSearch(name), group);
+    return group;
+  }
 
-  /** Returns a group's card, which is added if there is none. */
-  of(name: string): Draft {
-    const known = this.get(foldForSearch(name));
-    if (known) return known;
-    const draft = openDraft(name);
-    this.set(draft.key, draft);
-    return draft;
+  isInside(group: string, outer: string): boolean {
+    return includesGroup(expandGroups(this.#nesting, { groups: [group] }), outer);
+  }
+
+  /** Counts the people from whom the winner's `never` takes a right that any group gives them. */
+  countBanned({ function: name, winner = "" }: Overruling): number {
+    const isBanned = ({ outcome }: Members): boolean =>
+      outcome.overrulings.some((each) => each.function === name && each.winner === winner);
+    const key = `${name} ${winner}`;
+    const people = this.#banned.get(key) ?? countPeople(this.of(winner).members.filter(isBanned));
+    this.#banned.set(key, people);
+    return people;
   }
 }
 
 export function* buildGroupOverview(facts: GroupFacts): LongWork<GroupOverview> {
-  const drafts = new Drafts();
-  for (const { name, title = name, parents = [] } of facts.units)
-    Object.assign(drafts.of(name), { title, parents });
-  for (const draft of drafts.values()) draft.parents = draft.parents.map((name) => drafts.of(name).name);
-  const members = new Map<string, Members[]>();
-  for (const cohort of facts.cohorts) {
-    const counted = countCohort(drafts, cohort);
-    for (const group of counted.groups.length > 1 ? counted.groups : [])
-      if (!members.get(group)?.push(counted)) members.set(group, [counted]);
+  const groups = new Groups();
+  for (const { name, title = name, parents = [], department } of facts.units)
+    Object.assign(groups.of(name), { title, parents }, defined({ department }));
+  for (const group of groups.values()) group.parents = group.parents.map((name) => groups.of(name).name);
+  for (const members of facts.members) {
+    for (const name of members.groups) groups.of(name).members.push(members);
+    groups.everybody.members.push(members);
     yield;
   }
-  addSettings(drafts, facts);
-  yield;
-  const around = listGroupsAround(drafts);
-  yield* addOpenPrinters(drafts, around, facts.printers);
-  yield* addDisagreements(drafts, around, members, facts);
+  addSettings(groups, facts);
   const closed = new Set(facts.units.flatMap(({ name, closed }) => (closed ? [name] : [])));
-  const listed = listInOrder(drafts).filter(({ name, people }) => people > 0 || !closed.has(name));
-  return { cards: [...listed, drafts.everybody].map((draft) => toCard(drafts, draft)) };
-}
-
-function countCohort(drafts: Drafts, { groups, people, purse, findObstacle }: Cohort): Members {
-  const own = groups.map((name) => drafts.of(name));
-  const all = [...own, drafts.everybody];
-  const obstacle = all.every(({ canPrint }) => canPrint) ? undefined : findObstacle();
-  for (const draft of all) {
-    draft.people += people;
-    draft.paidBy.add(purse);
-    if (obstacle) draft.obstacle ??= obstacle;
-    else draft.canPrint = true;
+  const listed = listInOrder(groups).filter(({ name, members }) => members.length > 0 || !closed.has(name));
+  const cards = new Map<Group, GroupCard>();
+  for (const group of [...listed, groups.everybody]) {
+    yield;
+    const first = facts.imagine(group === groups.everybody ? [] : [group.name], group.department);
+    const parent = group.parents[0] === undefined ? undefined : cards.get(groups.of(group.parents[0]));
+    cards.set(group, yield* buildCard(groups, group, first, parent));
   }
-  return { groups: own.map(({ key }) => key), people };
+  return { cards: [...cards.values()] };
 }
 
-function addSettings(drafts: Drafts, { rights, quotas, payers, rules, prices }: GroupFacts): void {
+function addSettings(groups: Groups, { rights, quotas, payers, rules, prices }: GroupFacts): void {
   for (const [name, row] of Object.entries(rights))
-    Object.assign(name === defaultRightsGroup ? drafts.everybody : drafts.of(name), {
-      rights: row,
-      rightsRow: name,
-    });
-  for (const quota of quotas) drafts.of(quota.owner.name).quota = quota;
-  for (const payer of payers) drafts.of(payer.owner.name).payer = payer;
-  for (const { name: price, groups = {} } of prices)
-    for (const [name, permille] of Object.entries(groups))
-      drafts.of(name).shares = new Map(drafts.of(name).shares).set(price, permille);
+    Object.assign(name === defaultRightsGroup ? groups.everybody : groups.of(name), { rights: row, rightsRow: name });
+  for (const quota of quotas) groups.of(quota.owner.name).quota = quota;
+  for (const payer of payers) groups.of(payer.owner.name).payer = payer;
+  for (const { name: price, groups: shares = {} } of prices)
+    for (const [name, permille] of Object.entries(shares))
+      groups.of(name).shares = new Map(groups.of(name).shares).set(price, permille);
+  const byDepartment = Map.groupBy(groups.values(), ({ department }) => department && foldForSearch(department));
   for (const { id, when, off } of rules) {
     // A rule for named people is about them, whatever group it also asks for.
     if (off || when.logins) continue;
-    const named = when.groups?.map((name) => drafts.of(name)) ?? (when.departments ? [] : [drafts.everybody]);
-    for (const draft of new Set(named)) draft.rules = [...draft.rules, id];
-  }
-}
-
-/** For each group, itself and all groups that it is in. */
-type GroupsAround = ReadonlyMap<string, ReadonlySet<string>>;
-
-function listGroupsAround(drafts: Drafts): GroupsAround {
-  const nesting: Nesting = { parentsOf: (name) => drafts.of(name).parents, groupsOfDepartment: () => [] };
-  return new Map(
-    drafts.keys().map((key) => [key, new Set(expandGroups(nesting, { groups: [key] }).map(foldForSearch))]),
-  );
-}
-
-function* addOpenPrinters(
-  drafts: Drafts,
-  around: GroupsAround,
-  printers: GroupFacts["printers"],
-): LongWork<void> {
-  const count = (groups: Iterable<string>): number => {
-    const rows = [...Array.from(groups, (key) => drafts.of(key)), drafts.everybody].flatMap(
-      ({ name, rights }) => (rights ? [[name, rights] as const] : []),
-    );
-    return rows.length === 0 ? printers.length : countOpenPrinters(Object.fromEntries(rows), printers);
-  };
-  drafts.everybody.openPrinters = count([]);
-  for (const [key, groups] of around) {
-    drafts.of(key).openPrinters = count(groups);
-    yield;
-  }
-}
-
-function* addDisagreements(
-  drafts: Drafts,
-  around: GroupsAround,
-  members: MembersByGroup,
-  surroundings: Surroundings,
-): LongWork<void> {
-  const isInside = (group: string, outer: string): boolean => around.get(group)?.has(outer) ?? false;
-  for (const [key, all] of yield* findDisagreements(drafts, members, surroundings, isInside)) {
-    yield;
-    const loser = drafts.of(key);
-    loser.disagreements = all.map(({ freesOnlyThem, ...found }) => {
-      const { name, rights } = drafts.of(found.winner);
-      // With a `no`, a row that had only `never` would escape the rights of everybody else.
-      const escapes = drafts.everybody.rights && rights && saysOnlyNever(rights);
-      return {
-        ...found,
-        loser: loser.name,
-        winner: name,
-        ...(freesOnlyThem && !escapes ? { freesOnlyThem } : {}),
-      };
-    });
+    const named =
+      when.groups?.map((name) => groups.of(name)) ??
+      when.departments?.flatMap((name) => byDepartment.get(foldForSearch(name)) ?? []);
+    for (const group of new Set(named ?? [groups.everybody])) group.rules.push(id);
   }
 }
 
 const collator = new Intl.Collator("fr", { numeric: true });
 
-function listInOrder(drafts: Drafts): readonly Draft[] {
-  const sorted = [...drafts.values()].sort((a, b) => collator.compare(a.title, b.title));
+function listInOrder(groups: Groups): readonly Group[] {
+  const sorted = [...groups.values()].sort((a, b) => collator.compare(a.title, b.title));
   const children = Map.groupBy(sorted, ({ parents }) => parents[0]);
-  const listed = new Set<Draft>();
-  const add = (draft: Draft, depth: number): void => {
-    if (listed.has(draft)) return;
-    draft.depth = depth;
-    listed.add(draft);
-    for (const child of children.get(draft.name) ?? []) add(child, depth + 1);
+  const listed = new Set<Group>();
+  const add = (group: Group, depth: number): void => {
+    if (listed.has(group)) return;
+    group.depth = depth;
+    listed.add(group);
+    for (const child of children.get(group.name) ?? []) add(child, depth + 1);
   };
-  for (const draft of [...(children.get(undefined) ?? []), ...sorted]) add(draft, 0);
+  for (const group of [...(children.get(undefined) ?? []), ...sorted]) add(group, 0);
   return [...listed];
 }
 
-function toCard(drafts: Drafts, { key: _key, paidBy, canPrint, obstacle, ...card }: Draft): GroupCard {
-  const parent = card.parents[0] === undefined ? undefined : drafts.of(card.parents[0]);
-  const isSaidAbove = parent?.canPrint === false && parent.obstacle === obstacle;
+function findObstacle({ members }: Pick<GroupCard, "members">): GroupCard["obstacle"] {
+  if (!members.every(({ obstacle }) => obstacle)) return undefined;
+  const byObstacle = Map.groupBy(members, ({ obstacle }) => obstacle);
+  if (byObstacle.has("unpaid")) return "unpaid";
+  return [...byObstacle].sort(([, a], [, b]) => countPeople(b) - countPeople(a))[0]?.[0];
+}
+
+function* buildCard(groups: Groups, group: Group, first: Outcome, parent: GroupCard | undefined): LongWork<GroupCard> {
+  // The sentences of everybody's card are about people who have nothing from a group.
+  const counted = group === groups.everybody ? [] : group.members;
+  const { terms, exceptions } = tallyTerms(counted, first);
+  yield;
+  const members = counted.length > 0 ? counted : [{ groups: [], people: [], outcome: first }];
+  const losses = tallyLosses(foldForSearch(group.name), members);
+  yield;
+  // A group that wins over a group that it is in makes an exception on purpose.
+  const disputed = new Set(
+    losses.filter(({ by, winner = "" }) => by === "group" && counted.length > 0 && !groups.isInside(winner, group.name)),
+  );
+  const obstacle = findObstacle(group);
+  const hasOwnBudget = group.department !== undefined && terms.payer.pays === "department";
   return {
-    ...card,
-    purses: [...paidBy],
-    ...defined({ obstacle: canPrint || isSaidAbove ? undefined : obstacle }),
+    ...group,
+    people: countPeople(group.members),
+    terms,
+    inherits: termTopics.filter(
+      (about) => JSON.stringify(terms[about]) === JSON.stringify(parent?.terms[about]) && !(about === "payer" && hasOwnBudget),
+    ),
+    exceptions,
+    losses: selectLosses(groups, losses, members, disputed),
+    openPrinters: first.terms.printers,
+    purses: [...new Set(group.members.map(({ outcome }) => outcome.purse))],
+    disagreements: listDisagreements(groups, disputed),
+    ...defined({ obstacle: obstacle && parent && findObstacle(parent) === obstacle ? undefined : obstacle }),
   };
+}
+
+/**
+ * Keeps one loss for each setting, under its most frequent winner. A setting that holds for most members is left out
+ * if the exceptions or the disagreements already count the others.
+ */
+function selectLosses(groups: Groups, losses: readonly Loss[], all: readonly Members[], disputed: ReadonlySet<Loss>): GroupCard["losses"] {
+  return [...Map.groupBy(losses, nameSetting).values()].flatMap((ofSetting) => {
+    const loss = ofSetting[0] as Loss;
+    const members = [...new Set(ofSetting.flatMap((each) => each.members))];
+    const isPartial = ofSetting.some((each) => each.isPartial);
+    const isVoid = members.length === all.length && !isPartial;
+    const isCounted = loss.about === "quota" || loss.about === "payer" || ofSetting.every((each) => disputed.has(each));
+    if (isCounted && members.length < all.length && 2 * countPeople(members) <= countPeople(all)) return [];
+    const winner = loss.by === "group" ? groups.of(loss.winner ?? "").title : loss.winner;
+    return { ...loss, members, isPartial, isVoid, ...defined({ winner }) };
+  });
+}
+
+function listDisagreements(groups: Groups, losses: Iterable<Loss>): Disagreement[] {
+  const found = new Map<string, Disagreement>();
+  for (const loss of losses) {
+    const { about, never, offers } = loss;
+    const { name: winner, rights } = groups.of(loss.winner ?? "");
+    const key = `${about} ${loss.function} ${winner}`;
+    if (found.has(key)) continue;
+    const people = countPeople(loss.members);
+    // With a `no`, a row that had only `never` would escape the rights of everybody else.
+    const escapes = groups.everybody.rights && rights && saysOnlyNever(rights);
+    const freesOnlyThem = (loss.isLiftable && !escapes && groups.countBanned(loss) === people) || undefined;
+    found.set(key, { about, winner, people, ...defined({ function: loss.function, never, offers, freesOnlyThem }) });
+  }
+  return [...found.values()];
 }

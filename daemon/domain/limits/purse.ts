@@ -110,7 +110,7 @@ export const toPurseField = (purse: Purse | undefined): { readonly purse?: Share
   purse === undefined || purse === "credit" ? {} : { purse };
 
 /** Ranks a setting: of several groups, that with the highest number pays. */
-export const generosityOf = ({ pays }: PayerSetting): number =>
+const generosityOf = ({ pays }: PayerSetting): number =>
   pays === "establishment" ? 3 : pays === "department" ? 1 : pays === "credit" ? 0 : 2;
 
 /** Sorts the settings of a person's groups, the most generous first. Equal ones keep their order. */

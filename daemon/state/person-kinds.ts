@@ -1,0 +1,160 @@
+// Sorts people into kinds that no setting tells apart, so that sample jobs are decided once for each kind. A new
+// check of a release that treats people differently must be added to `#describe`.
+import type { Reach } from "../domain/access/role-permissions.ts";
+import { kindOf } from "../domain/boxes/establishment.ts";
+import { defined } from "../domain/defined.ts";
+import { type UserId, userAccount } from "../domain/ids.ts";
+import type { BudgetOwner } from "../domain/limits/purse.ts";
+import type { LongWork } from "../domain/long-work.ts";
+import { openAccount } from "../domain/money/account.ts";
+import { everyActivity, hasActivityChoice } from "../domain/people/organisational-unit.ts";
+import type { User } from "../domain/people/user.ts";
+import { foldForSearch } from "../domain/search-text.ts";
+import { budgetOf } from "./budgets.ts";
+import { groupsOf, readNesting } from "./groups.ts";
+import { deriveFrom } from "./kept-records.ts";
+import { keys } from "./keys.ts";
+import type { IndexedPerson } from "./people-index.ts";
+import type { PurseChoice } from "./purse-choice.ts";
+import type { StateReader } from "./reader.ts";
+import { listPlacesToPay } from "./release-explanation.ts";
+import { quotaOf } from "./remaining-quota.ts";
+import { listGroupsWithRights } from "./rights.ts";
+import { SamplePrints } from "./sample-prints.ts";
+import { overlayState, type SampleSite } from "./sample-site.ts";
+import { readTable } from "./tables.ts";
+
+type Belonging = Pick<User, "site" | "groups" | "department" | "activities" | "asksActivity">;
+
+/** People of one kind who also have the same units. */
+export interface Cohort<Kind> {
+  readonly kind: Kind;
+  /** All their groups, nearest first. */
+  readonly groups: readonly string[];
+  readonly department: string | undefined;
+  readonly members: IndexedPerson[];
+}
+
+const toPeople = (settings: readonly { readonly owner: { kind: string; name: string } }[]): ReadonlySet<string> =>
+  new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
+const listsOfPeopleApart = [
+  deriveFrom("/q/quota/", toPeople),
+  deriveFrom("/q/payer/", toPeople),
+  deriveFrom("/q/budget-member/", (all): ReadonlySet<string> => new Set(all.map(({ user }) => user))),
+];
+
+const nobody = { id: "sample" as UserId, login: "" };
+const toFoldedSet = (names: readonly string[]): ReadonlySet<string> => new Set(names.map(foldForSearch));
+
+/** Keeps what `summarize` reads from the samples of each kind. Make a new one for each query. */
+export class PersonKinds<Kind extends object> {
+  readonly #site: SampleSite;
+  readonly #summarize: (samples: SamplePrints) => Kind;
+  readonly #kinds = new Map<string, Kind>();
+  readonly #byUnits = new Map<object, Kind>();
+  readonly #apart: readonly ReadonlySet<string>[];
+  /** The names that a rule or a price uses, and the groups with rights. */
+  readonly #named: Readonly<Record<"groups" | "departments" | "logins", ReadonlySet<string>>>;
+  readonly #hasSetting = new Map<string, boolean>();
+
+  constructor(site: SampleSite, summarize: (samples: SamplePrints) => Kind) {
+    const { state, rules } = site;
+    const listRuled = (list: "groups" | "departments" | "logins") => rules.flatMap(({ when }) => when[list] ?? []);
+    const priced = [...state.scan("/q/price/")].flatMap(({ groups, next }) => Object.keys({ ...groups, ...next?.groups }));
+    this.#site = site;
+    this.#summarize = summarize;
+    this.#apart = listsOfPeopleApart.map((list) => list(state));
+    this.#named = {
+      groups: toFoldedSet([...listRuled("groups"), ...priced, ...listGroupsWithRights(state)]),
+      departments: toFoldedSet(listRuled("departments")),
+      logins: toFoldedSet(listRuled("logins")),
+    };
+  }
+
+  /** Returns undefined if the person's record is gone. */
+  find({ id, login, belonging }: IndexedPerson): Kind | undefined {
+    const isApart = this.#named.logins.has(login) || this.#apart.some((people) => people.has(id));
+    const known = isApart ? undefined : this.#byUnits.get(belonging);
+    const user = known ? undefined : this.#site.state.get(keys.user(id));
+    if (!user) return known;
+    const kind = this.imagine(user, isApart ? user : nobody);
+    // Whether somebody is asked for an activity is not among their units.
+    if (!isApart && !hasActivityChoice(user)) this.#byUnits.set(belonging, kind);
+    return kind;
+  }
+
+  /** Returns the kind of somebody with these units, who has no credit, in a period in which nobody has printed. */
+  imagine(belonging: Belonging, { id, login }: Pick<User, "id" | "login"> = nobody): Kind {
+    const description = `${id} ${this.#describe(belonging)}`;
+    const known = this.#kinds.get(description);
+    if (known) return known;
+    const { site, groups, department, activities, asksActivity } = belonging;
+    const units = defined({ site, groups, department, activities, asksActivity });
+    const user: User = { id, login, realm: "local", name: "", limited: true, release: "manual", cards: [], closed: false, ...units };
+    const { state } = this.#site;
+    const [userKey, accountKey] = [keys.user(id), keys.account(userAccount(id))];
+    const unused = overlayState(state, (key) => {
+      if (key === userKey) return user;
+      if (key === accountKey) return openAccount(userAccount(id), true);
+      if (key.startsWith("/q/usage/")) return { periods: {}, accounts: {} };
+      return key.startsWith("/q/account/quota.") ? undefined : state.get(key);
+    });
+    const kind = this.#summarize(new SamplePrints(this.#site, user, unused));
+    this.#kinds.set(description, kind);
+    return kind;
+  }
+
+  /** Divides the active people that an operator may see. */
+  *listCohorts(within: Reach): LongWork<Cohort<Kind>[]> {
+    const { state } = this.#site;
+    const byKind = new Map<Kind, Map<object, Cohort<Kind>>>();
+    const all: Cohort<Kind>[] = [];
+    for (const person of state.people.listActive({ words: [], within }, readNesting(state))) {
+      yield;
+      const kind = this.find(person);
+      if (!kind || byKind.get(kind)?.get(person.belonging)?.members.push(person)) continue;
+      const user = state.get(keys.user(person.id));
+      const cohort = { kind, groups: groupsOf(state, user), department: user?.department, members: [person] };
+      byKind.set(kind, (byKind.get(kind) ?? new Map()).set(person.belonging, cohort));
+      all.push(cohort);
+    }
+    return all;
+  }
+
+  /** Leaves out the units that no setting names. */
+  #describe(belonging: Belonging): string {
+    const { state } = this.#site;
+    const { site, department, activities = [], asksActivity } = belonging;
+    const isLimited = (kind: BudgetOwner["kind"], name: string): boolean =>
+      (budgetOf(state, { kind, name }) ?? quotaOf(state, { kind, name })) !== undefined;
+    const isDepartmentNamed =
+      department !== undefined &&
+      (isLimited("department", department) || this.#named.departments.has(foldForSearch(department)));
+    return JSON.stringify([
+      groupsOf(state, belonging).filter((group) => this.#isGroupNamed(foldForSearch(group))),
+      isDepartmentNamed && department,
+      activities.map((name) => (name === everyActivity || isLimited("activity", name)) && name),
+      asksActivity,
+      site && state.get(keys.unit("site", site))?.zone,
+    ]);
+  }
+
+  #isGroupNamed(group: string): boolean {
+    const isNamed =
+      this.#hasSetting.get(group) ??
+      (this.#named.groups.has(group) ||
+        (["group-quotas", "group-payers", "grant-plans"] as const).some((table) => readTable(this.#site.state, table).get(group)));
+    this.#hasSetting.set(group, isNamed);
+    return isNamed;
+  }
+}
+
+/**
+ * Makes the test of whether having no credit is normal: outside schools, and wherever credit is the payer that was
+ * set and there is a way to add some.
+ */
+export function createPrepayTest(state: StateReader): (choice: PurseChoice) => boolean {
+  const isSchool = kindOf(state.get(keys.establishment)) === "school";
+  const { tills, online } = listPlacesToPay(state);
+  return ({ purse, because }) => purse === "credit" && (!isSchool || (because !== "default" && (online || tills.length > 0)));
+}
