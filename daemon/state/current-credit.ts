@@ -38,7 +38,12 @@ export function entitlementOf(
   };
 }
 
-export function computeCurrentCredit(records: KeyReader, id: UserId, today: number, user = records.get(keys.user(id))): Credit | undefined {
+export function computeCurrentCredit(
+  records: KeyReader,
+  id: UserId,
+  today: number,
+  user = records.get(keys.user(id)),
+): Credit | undefined {
   const before = records.get(keys.account(userAccount(id)));
   if (!before) return undefined;
   const entitlement = entitlementOf(records, user, before);

@@ -43,7 +43,10 @@ export function* readGroupFacts(state: StateReader, within: Reach): LongWork<Gro
     members,
     // An operator learns nothing of the budget and the quota of a department beyond their reach.
     imagine: (groups, department = anyDepartment) =>
-      kinds.imagine({ groups, department: isWithinReach(within, { department }) ? department : anyDepartment }),
+      kinds.imagine({
+        groups,
+        department: isWithinReach(within, { department }) ? department : anyDepartment,
+      }),
   };
 }
 
@@ -71,7 +74,8 @@ function createSummarizer(site: SampleSite): (samples: SamplePrints) => Kind {
 /** Divides a cohort by the day from which its changed quotas apply. */
 function* toMembers(state: StateReader, { kind, groups, members }: Cohort<Kind>): LongWork<Members[]> {
   const { hindrance, prepays, changed } = kind;
-  const isStuck = hindrance && !hindrance.awaitsRefill && members.every(({ funds }) => funds < hindrance.missing);
+  const isStuck =
+    hindrance && !hindrance.awaitsRefill && members.every(({ funds }) => funds < hindrance.missing);
   const cause = isStuck ? hindrance.obstacle : undefined;
   const obstacle = cause === "credit" && prepays ? ("unpaid" as const) : cause;
   const days = yield* mapInSteps(members, ({ id }) => findLaterStart(state, changed, id));
@@ -84,6 +88,7 @@ function* toMembers(state: StateReader, { kind, groups, members }: Cohort<Kind>)
 const findLaterStart = (state: StateReader, changed: Kind["changed"], id: UserId): string | undefined =>
   changed.find((limit) => {
     const owner = limit.owner.kind === "user" ? { ...limit.owner, name: id } : limit.owner;
-    const account = state.get(keys.quotaUsage(owner))?.accounts[limit.unit] ?? quotaAccount(owner, limit.unit, limit.first);
+    const account =
+      state.get(keys.quotaUsage(owner))?.accounts[limit.unit] ?? quotaAccount(owner, limit.unit, limit.first);
     return termsOf(limit, limit.next, storedQuotaAccount(state, account)).limit !== limit.limit;
   })?.next;

@@ -70,7 +70,8 @@ function compareRights(
   });
 }
 
-const describeLimit = ({ limit, quota }: UserLimit): string => [limit, quota.span, quota.sheets, !quota.offered].join();
+const describeLimit = ({ limit, quota }: UserLimit): string =>
+  [limit, quota.span, quota.sheets, !quota.offered].join();
 
 function compareQuotas(state: StateReader, samples: SamplePrints): Overruling[] {
   const personal = samples.listLimits().filter(({ owner }) => owner.kind === "user");
@@ -109,7 +110,8 @@ function comparePrices(state: StateReader, samples: SamplePrints): Overruling[] 
       if (!includesGroup(samples.groups, group)) return [];
       const setting = { group, about: "price", price: profile.name } as const;
       const applied = pricesFor(profile, state.at, samples.groups).group;
-      if (applied && applied.permille !== permille) return [{ ...setting, by: "group", winner: applied.name }];
+      if (applied && applied.permille !== permille)
+        return [{ ...setting, by: "group", winner: applied.name }];
       const parts = samples
         .listAllowed("black")
         .filter(({ at }) => at.printer.price === profile.name)

@@ -17,13 +17,7 @@ import { Debtors } from "./debtors.ts";
 import { IdsByName, joinIndexedNames, WindowsNameIndex } from "./name-index.ts";
 import { type Block, SearchTexts } from "./search-texts.ts";
 import { SortedIndex, type SortPosition } from "./sorted-index.ts";
-import {
-  isLabelWithin,
-  noUnits,
-  type UnitLabel,
-  UnitLabels,
-  type UnitName,
-} from "./unit-labels.ts";
+import { isLabelWithin, noUnits, type UnitLabel, UnitLabels, type UnitName } from "./unit-labels.ts";
 
 export const peopleColumns = [
   "login",
@@ -72,7 +66,10 @@ export interface PeopleQuery {
   readonly limit: number;
 }
 
-export type PeopleSearch = Pick<PeopleQuery, "words" | "guests" | "withoutGuests" | "activityUnasked" | "unit" | "within">;
+export type PeopleSearch = Pick<
+  PeopleQuery,
+  "words" | "guests" | "withoutGuests" | "activityUnasked" | "unit" | "within"
+>;
 
 type PersonTest = (person: IndexedPerson) => boolean;
 

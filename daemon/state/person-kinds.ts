@@ -35,8 +35,9 @@ export interface Cohort<Kind> {
   readonly members: IndexedPerson[];
 }
 
-const toPeople = (settings: readonly { readonly owner: { kind: string; name: string } }[]): ReadonlySet<string> =>
-  new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
+const toPeople = (
+  settings: readonly { readonly owner: { kind: string; name: string } }[],
+): ReadonlySet<string> => new Set(settings.flatMap(({ owner }) => (owner.kind === "user" ? owner.name : [])));
 const listsOfPeopleApart = [
   deriveFrom("/q/quota/", toPeople),
   deriveFrom("/q/payer/", toPeople),
@@ -59,8 +60,11 @@ export class PersonKinds<Kind extends object> {
 
   constructor(site: SampleSite, summarize: (samples: SamplePrints) => Kind) {
     const { state, rules } = site;
-    const listRuled = (list: "groups" | "departments" | "logins") => rules.flatMap(({ when }) => when[list] ?? []);
-    const priced = [...state.scan("/q/price/")].flatMap(({ groups, next }) => Object.keys({ ...groups, ...next?.groups }));
+    const listRuled = (list: "groups" | "departments" | "logins") =>
+      rules.flatMap(({ when }) => when[list] ?? []);
+    const priced = [...state.scan("/q/price/")].flatMap(({ groups, next }) =>
+      Object.keys({ ...groups, ...next?.groups }),
+    );
     this.#site = site;
     this.#summarize = summarize;
     this.#apart = listsOfPeopleApart.map((list) => list(state));
@@ -90,7 +94,17 @@ export class PersonKinds<Kind extends object> {
     if (known) return known;
     const { site, groups, department, activities, asksActivity } = belonging;
     const units = defined({ site, groups, department, activities, asksActivity });
-    const user: User = { id, login, realm: "local", name: "", limited: true, release: "manual", cards: [], closed: false, ...units };
+    const user: User = {
+      id,
+      login,
+      realm: "local",
+      name: "",
+      limited: true,
+      release: "manual",
+      cards: [],
+      closed: false,
+      ...units,
+    };
     const { state } = this.#site;
     const [userKey, accountKey] = [keys.user(id), keys.account(userAccount(id))];
     const unused = overlayState(state, (key) => {
@@ -143,7 +157,9 @@ export class PersonKinds<Kind extends object> {
     const isNamed =
       this.#hasSetting.get(group) ??
       (this.#named.groups.has(group) ||
-        (["group-quotas", "group-payers", "grant-plans"] as const).some((table) => readTable(this.#site.state, table).get(group)));
+        (["group-quotas", "group-payers", "grant-plans"] as const).some((table) =>
+          readTable(this.#site.state, table).get(group),
+        ));
     this.#hasSetting.set(group, isNamed);
     return isNamed;
   }
@@ -156,5 +172,6 @@ export class PersonKinds<Kind extends object> {
 export function createPrepayTest(state: StateReader): (choice: PurseChoice) => boolean {
   const isSchool = kindOf(state.get(keys.establishment)) === "school";
   const { tills, online } = listPlacesToPay(state);
-  return ({ purse, because }) => purse === "credit" && (!isSchool || (because !== "default" && (online || tills.length > 0)));
+  return ({ purse, because }) =>
+    purse === "credit" && (!isSchool || (because !== "default" && (online || tills.length > 0)));
 }

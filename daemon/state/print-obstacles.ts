@@ -7,7 +7,13 @@ import { testsQuota } from "../domain/limits/print-rule.ts";
 import type { Obstacle } from "../domain/limits/print-terms.ts";
 import type { LongWork } from "../domain/long-work.ts";
 import type { Purse } from "../domain/limits/purse.ts";
-import { parseQuotaAccountId, type QuotaAccount, type QuotaUnit, spanAt, termsOf } from "../domain/limits/quota.ts";
+import {
+  parseQuotaAccountId,
+  type QuotaAccount,
+  type QuotaUnit,
+  spanAt,
+  termsOf,
+} from "../domain/limits/quota.ts";
 import { measureOf, noUse, usageInPeriod } from "../domain/limits/quota-usage.ts";
 import { refuseIfBlocked } from "../domain/people/patron.ts";
 import { isUserActive } from "../domain/people/user.ts";
@@ -65,7 +71,9 @@ export class PrintObstacles {
     this.#needsFigures = this.#site.rules.some(({ when }) => testsQuota(when));
     const prepays = createPrepayTest(this.#site.state);
     this.#kinds = new PersonKinds(this.#site, (samples) => ({
-      prices: Array.from(samples.listAllowed("black"), ({ priced }) => listPriceOf(priced.quote)).sort((a, b) => a - b),
+      prices: Array.from(samples.listAllowed("black"), ({ priced }) => listPriceOf(priced.quote)).sort(
+        (a, b) => a - b,
+      ),
       limits: samples.listLimits().map((limit) => ({
         ...limit,
         ...spanAt(limit.quota, state.at),
@@ -99,9 +107,12 @@ export class PrintObstacles {
       isUserActive(user, state.at) && !refuseIfBlocked(user),
       credit && cap(fundsOf(credit.account)),
       kind.limits.map((limit) => cap(this.#leftOf(person, limit), limit.unit === "amount" ? undefined : 1)),
-      kind.shared.map((purse) => cap(describeShare(state, state.at, user.id, purse)?.left ?? Number.POSITIVE_INFINITY)),
+      kind.shared.map((purse) =>
+        cap(describeShare(state, state.at, user.id, purse)?.left ?? Number.POSITIVE_INFINITY),
+      ),
     ].join();
-    if (!kind.decided.has(room)) kind.decided.set(room, new SamplePrints(this.#site, user).findHindrance()?.obstacle);
+    if (!kind.decided.has(room))
+      kind.decided.set(room, new SamplePrints(this.#site, user).findHindrance()?.obstacle);
     return kind.decided.get(room);
   }
 
@@ -110,7 +121,10 @@ export class PrintObstacles {
     const { prices = [], limits = [] } = this.#kinds.find(person) ?? {};
     const page = prices[0] || 1;
     return limits.some(
-      (limit) => !limit.isIdle && limit.limit > 0 && this.#leftOf(person, limit) < (limit.unit === "amount" ? page : 1),
+      (limit) =>
+        !limit.isIdle &&
+        limit.limit > 0 &&
+        this.#leftOf(person, limit) < (limit.unit === "amount" ? page : 1),
     );
   }
 

@@ -212,7 +212,12 @@ export class Rehearsal {
     if (found.refusal || !found.priced) return undefined;
     const { quote } = found.priced;
     const isOffered = change.way === "other-payer" && quote.total === 0 && quote.offered?.use.pages;
-    return { ...change, ...(isOffered ? { isOffered: true } : {}), quote, steps: this.#listSteps(open(), user, found) };
+    return {
+      ...change,
+      ...(isOffered ? { isOffered: true } : {}),
+      quote,
+      steps: this.#listSteps(open(), user, found),
+    };
   }
 
   #findWays(release: PlannedRelease, { print, priced, refusal }: ReleaseFindings): readonly WayOut[] {

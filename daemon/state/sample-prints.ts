@@ -136,7 +136,10 @@ export class SamplePrints {
     const usual = this.#findUsual(ink);
     if (!usual) return undefined;
     const other = prints(usual) ? undefined : this.#tryOtherPayers(usual.at, ink).find(prints)?.priced;
-    return { ...this.#describePage(usual.priced), ...defined({ wayOut: other && this.#describePage(other) }) };
+    return {
+      ...this.#describePage(usual.priced),
+      ...defined({ wayOut: other && this.#describePage(other) }),
+    };
   }
 
   /** Lists the prices of a side and a sheet by printer. Where a page is refused, no rule changes its price. */
@@ -148,7 +151,8 @@ export class SamplePrints {
         sidePrices(sample?.priced?.profile ?? pricesAtMachine(this.#state, this.user, set[0].printer));
       const found = { ...read(black[n]), color: read(color[n]).color };
       // A printer that stands for others comes before those of its set that have rights of their own.
-      for (const { all, printer, count } of set) for (const name of count > 1 ? all.keys() : [printer.name]) prices.set(name, found);
+      for (const { all, printer, count } of set)
+        for (const name of count > 1 ? all.keys() : [printer.name]) prices.set(name, found);
     }
     return prices;
   }
@@ -190,10 +194,13 @@ export class SamplePrints {
     if (offered.beyond === "refuse") return { pays: "offered", beyond: "refuse" };
     if (priced.quote.total > 0) return this.#describePayer(priced);
     // The offer that runs out first says what follows.
-    const countPages = ({ unused, measure }: OfferCounter): number => Math.floor(unused / offered.use[measure]);
+    const countPages = ({ unused, measure }: OfferCounter): number =>
+      Math.floor(unused / offered.use[measure]);
     const counters = priced.planned?.counters.filter(({ measure }) => offered.use[measure] > 0) ?? [];
     const fewest = Math.min(...counters.map(countPages));
-    const refuses = counters.some((each) => countPages(each) === fewest && each.limit.quota.offered?.beyond === "refuse");
+    const refuses = counters.some(
+      (each) => countPages(each) === fewest && each.limit.quota.offered?.beyond === "refuse",
+    );
     return { pays: "offered", beyond: refuses ? "refuse" : "credit" };
   }
 
@@ -201,10 +208,23 @@ export class SamplePrints {
     const quotas = new Map<string, QuotaTerms>();
     for (const { unit, limit, quota, isIdle } of this.listLimits()) {
       if (isIdle) continue;
-      const { owner: { kind, name }, span, sheets = false, offered } = quota;
+      const {
+        owner: { kind, name },
+        span,
+        sheets = false,
+        offered,
+      } = quota;
       const title = kind === "user" ? undefined : (this.#state.get(keys.unit(kind, name))?.title ?? name);
       const key = `${kind} ${offered?.beyond} ${name}`;
-      quotas.set(key, { kind, span, sheets, ...offered, ...defined({ title }), ...quotas.get(key), [unit]: limit });
+      quotas.set(key, {
+        kind,
+        span,
+        sheets,
+        ...offered,
+        ...defined({ title }),
+        ...quotas.get(key),
+        [unit]: limit,
+      });
     }
     return [...quotas.values()];
   }

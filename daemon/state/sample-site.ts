@@ -39,7 +39,13 @@ export interface SamplePrinter extends PrinterSet {
 /** A made-up department with a budget that pays only where a setting says so. */
 export const anyDepartment = "";
 
-const noQueue: Queue = { name: "" as QueueName, mode: "pull", printers: [], leastStrength: "named", tell: "auto" };
+const noQueue: Queue = {
+  name: "" as QueueName,
+  mode: "pull",
+  printers: [],
+  leastStrength: "named",
+  tell: "auto",
+};
 const noPrinter: Printer = { name: "" as PrinterName, uri: "", price: "" as PriceName };
 
 const readUsualQueues = deriveFrom("/q/queue/", (queues) => {
@@ -137,7 +143,7 @@ export class SampleSite {
         .map(({ allowed, never }) => (never ? "never" : allowed))
         .join();
     return this.#sets.flatMap((set) => {
- const { all } = set;
+      const { all } = set;
       const apart = [...named].flatMap((name) => all.get(name) ?? []);
       const other = all.values().find(({ name }) => !named.has(name));
       const printers = [
@@ -168,15 +174,28 @@ export class SampleSite {
       const { name, mode, confidential } = queueOf(printer);
       const rules = naming.get(foldForSearch(printer.name));
       if (rules?.includes("target")) return printer;
-      const way = [isServed(printer), mode === "tracked", confidential, ruledQueues.has(foldForSearch(name)) && name];
-      return [way, rules, isSeen(printer), printer.price, printer.cleared, hasColor(printer), printer.groups].join("\n");
+      const way = [
+        isServed(printer),
+        mode === "tracked",
+        confidential,
+        ruledQueues.has(foldForSearch(name)) && name,
+      ];
+      return [
+        way,
+        rules,
+        isSeen(printer),
+        printer.price,
+        printer.cleared,
+        hasColor(printer),
+        printer.groups,
+      ].join("\n");
     });
     const rankOf = ({ queue }: Pick<SamplePrinter, "queue">): number => Number(queue.mode === "tracked");
     return Array.from(sets.values(), (all) => ({
       all: new Map<string, Printer>(all.map((printer) => [printer.name, printer])),
       queue: queueOf(all[0] as Printer),
       isReachable: !isAnyServed || all.some(isServed),
- isSeen: all.some(isSeen),
+      isSeen: all.some(isSeen),
     })).sort((a, b) => rankOf(a) - rankOf(b) || b.all.size - a.all.size);
   }
 }

@@ -48,7 +48,8 @@ const modeOrder: readonly Queue["mode"][] = ["pull", "direct", "tracked"];
 /** Puts open queues first, and among them pull queues. */
 export const sortByUsualness = (queues: readonly Queue[]): Queue[] =>
   queues.toSorted(
-    (a, b) => Number(!!a.closed) - Number(!!b.closed) || modeOrder.indexOf(a.mode) - modeOrder.indexOf(b.mode),
+    (a, b) =>
+      Number(!!a.closed) - Number(!!b.closed) || modeOrder.indexOf(a.mode) - modeOrder.indexOf(b.mode),
   );
 
 /** Finds the queue by which people most likely reach a printer. */

@@ -48,9 +48,6 @@ const createLabel = (key: string, user: Partial<User>): UnitLabel => ({
 
 export const noUnits: UnitLabel = createLabel("", {});
 
-export const listUnitNames = ({ units }: UnitLabel, kind: UnitKind): readonly string[] =>
-  units.filter((unit) => unit.kind === kind).map(({ name }) => name);
-
 export const isLabelWithin = ({ site, departmentName: department }: UnitLabel, reach: Reach): boolean =>
   reach === "everywhere" || isWithinReach(reach, { site, department });
 

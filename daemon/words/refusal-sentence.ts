@@ -78,6 +78,7 @@ export const selectingFacts: ReadonlySet<string> = new Set([
   "gone",
   "same",
   "allowsCredit",
+  "hasOffered",
   "credit",
   "cutOff",
   "noQueue",

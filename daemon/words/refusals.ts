@@ -360,6 +360,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
       here: ["name", "here"],
       "lent-credit": ["name", "left", "lent", "allowsCredit"],
       lent: ["name", "left", "lent"],
+      offered: ["name", "left", "hasOffered"],
       "manager-credit": ["name", "left", "manager", "allowsCredit"],
       manager: ["name", "left", "manager"],
       credit: ["name", "left", "allowsCredit"],

@@ -78,6 +78,7 @@ export function wayLabel(language: Language, way: ReleaseChange, currency: strin
     case "add-credit":
       return fill(language, "way.add-credit", { missing: formatMoney(language, way.missing, currency) });
     case "other-payer":
+      if (way.isOffered) return fill(language, "way.offered", {});
       return way.purse === "credit"
         ? fill(language, "way.own-credit", {})
         : fill(language, "way.other-payer", { payer: purseLabel(language, way.purse, way.title) });
@@ -105,6 +106,7 @@ export function waySentence(language: Language, way: WayOut, currency: string): 
         missing: formatMoney(language, way.missing, currency),
       });
     case "other-payer":
+      if (way.isOffered) return fill(language, "trial.way.offered", {});
       return fill(language, "trial.way.other-payer", { payer: purseLabel(language, way.purse, way.title) });
   }
 }

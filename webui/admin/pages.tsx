@@ -85,7 +85,7 @@ const menu: readonly MenuHead[] = [
     key: "menu.who-may-what",
     Icon: IconListCheck,
     tabs: [
-      { key: "menu.group-cards", topic: "who-may-what", segments: [...groupPages, ...limitPages] },
+      { key: "menu.group-cards", topic: "who-may-what", segments: groupPages, linked: limitPages },
       { key: "menu.rules", topic: "rules", segments: rulePages },
     ],
   },

@@ -15,8 +15,10 @@ const measures = ["pages", "sheets", "amount", "color"] as const;
  */
 export function describeWhatPays({ say, money, count, language }: Words, me: MeView): [string, string] {
   const { payer, offered } = me;
-  if (payer?.purse === "establishment") return [say("portal.payer.establishment"), say("portal.payer.free")];
-  if (payer)
+  if (payer?.purse === "establishment" || (me.isFree && !offered))
+    return [say("portal.payer.establishment"), say("portal.payer.free")];
+  // Beside a budget, offered pages are given only once it is empty.
+  if (payer && !offered)
     return [
       say("portal.payer.budget", { name: payerLabel(language, payer) }),
       payer.spendable === undefined ? say("portal.unlimited") : money(payer.spendable),
@@ -28,12 +30,13 @@ export function describeWhatPays({ say, money, count, language }: Words, me: MeV
   return [say("portal.credit"), me.limited ? money(me.spendable) : say("portal.unlimited")];
 }
 
-export function OfferedRemainder({ me: { offered, limited, spendable } }: { readonly me: MeView }) {
+export function OfferedRemainder({ me: { offered, limited, spendable, payer } }: { readonly me: MeView }) {
   const words = useWords();
   const { say, money } = words;
   if (!offered || Object.values(offered.left).every((left) => left === 0)) return null;
   return (
     <Text size="sm" className="figures">
+      {payer && `${say("refused.budget-reached")} `}
       {say(`portal.offered.${offered.beyond}`, {
         left: describeRemainder(words, offered.left),
         credit: limited ? money(spendable) : say("portal.unlimited"),

@@ -2,9 +2,9 @@
 // used.
 import { Box, Group, Text } from "@mantine/core";
 import type { QuotaLineView } from "../../daemon/features/who-may-what/routes/quotas.ts";
-import { formatDay } from "../../daemon/words/format.ts";
+import { formatIsoDay } from "../../daemon/words/clicks.ts";
 import { Bar } from "./bar.tsx";
-import { useWords } from "./words.tsx";
+import { useWords, type Words } from "./words.tsx";
 
 type Rest = Pick<QuotaLineView, "left" | "limit">;
 
@@ -14,9 +14,21 @@ export const QuotaLeftBar = (rest: Rest) => (
   <Bar value={rest.left} of={rest.limit} isRunningOut={isRunningOut(rest)} />
 );
 
+/** Says that offered pages are not used, or else what a quota goes back to, and when. */
+export function listQuotaNotes({ say, money, count, language }: Words, line: QuotaLineView): string[] {
+  const { unit, limit, nextLimit = limit, next, isIdle } = line;
+  if (isIdle) return [say("quota.idle")];
+  const values = {
+    limit: unit === "amount" ? money(nextLimit) : count(nextLimit),
+    day: formatIsoDay(language, next),
+  };
+  return limit + nextLimit > 0 ? [say("quota.next", values)] : [];
+}
+
 /** `isOwn` is false for a quota that is shared, such as a department's, whose name is then shown. */
 export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readonly isOwn: boolean }) {
-  const { say, money, language, count } = useWords();
+  const words = useWords();
+  const { say, money, count } = words;
   const format = (n: number): string => (line.unit === "amount" ? money(n) : count(n));
   const label = say(line.beyond ? `quota.offered.${line.unit}` : `quota.unit.${line.unit}`);
   const limit = format(line.limit);
@@ -35,8 +47,8 @@ export function QuotaBar({ line, isOwn }: { readonly line: QuotaLineView; readon
       </Box>
       <Text size="xs" c="dimmed">
         {[
-          say("quota.next", { limit, day: formatDay(language, Date.parse(line.next), "UTC") }),
-          ...(line.beyond ? [say(`quota.beyond.${line.beyond}`)] : []),
+          ...listQuotaNotes(words, line),
+          ...(line.beyond && !line.isIdle ? [say(`quota.beyond.${line.beyond}`)] : []),
           ...line.aside.map(({ box, amount: n, cutOff }) =>
             say(cutOff ? "quota.aside.cut-off" : "quota.aside", { amount: format(n), box }),
           ),

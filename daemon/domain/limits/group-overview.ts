@@ -1,13 +1,28 @@
 // Makes the card of each group: what is set for it, and what the sample jobs of its people came to. Pure.
 import { defaultRightsGroup, type GroupRights, type Rights, saysOnlyNever } from "./access-right.ts";
 import { defined } from "../defined.ts";
-import { countPeople, type Exception, type Loss, type Members, nameSetting, type Outcome, tallyLosses, tallyTerms } from "./group-tally.ts";
+import {
+  countPeople,
+  type Exception,
+  type Loss,
+  type Members,
+  nameSetting,
+  type Outcome,
+  tallyLosses,
+  tallyTerms,
+} from "./group-tally.ts";
 import { expandGroups, includesGroup, type Nesting } from "../people/group-nesting.ts";
 import type { LongWork } from "../long-work.ts";
 import type { Unit } from "../people/organisational-unit.ts";
 import type { PriceProfile } from "../jobs/price.ts";
 import type { Rule } from "./print-rule.ts";
-import { type Obstacle, type Overruling, type PrintTerms, type TermTopic, termTopics } from "./print-terms.ts";
+import {
+  type Obstacle,
+  type Overruling,
+  type PrintTerms,
+  type TermTopic,
+  termTopics,
+} from "./print-terms.ts";
 import type { OwnedPayerSetting, Purse } from "./purse.ts";
 import type { Quota } from "./quota.ts";
 import { foldForSearch } from "../search-text.ts";
@@ -63,8 +78,8 @@ export interface GroupCard extends Readonly<Group> {
   /** The topics on which the card of its first parent says the same. */
   readonly inherits: readonly TermTopic[];
   readonly exceptions: readonly Exception[];
-  /** Its settings that lose, with the title of what wins. `isVoid` says that one holds for none of its people. */
-  readonly losses: readonly (Loss & { readonly isVoid: boolean })[];
+  /** Its settings that lose, with the title of what wins. */
+  readonly losses: readonly Loss[];
   /** The number of printers at which somebody who is only in this group, and those around it, may print. */
   readonly openPrinters: number;
   /** The purses that pay for its people, whatever setting chose them. */
@@ -79,7 +94,14 @@ export interface GroupOverview {
   readonly cards: readonly GroupCard[];
 }
 
-const openGroup = (name: string): Group => ({ name, title: name, depth: 0, parents: [], members: [], rules: [] });
+const openGroup = (name: string): Group => ({
+  name,
+  title: name,
+  depth: 0,
+  parents: [],
+  members: [],
+  rules: [],
+});
 
 /** The groups, by their names without capitals and accents. */
 class Groups extends Map<string, Group> {
@@ -134,13 +156,19 @@ export function* buildGroupOverview(facts: GroupFacts): LongWork<GroupOverview> 
 
 function addSettings(groups: Groups, { rights, quotas, payers, rules, prices }: GroupFacts): void {
   for (const [name, row] of Object.entries(rights))
-    Object.assign(name === defaultRightsGroup ? groups.everybody : groups.of(name), { rights: row, rightsRow: name });
+    Object.assign(name === defaultRightsGroup ? groups.everybody : groups.of(name), {
+      rights: row,
+      rightsRow: name,
+    });
   for (const quota of quotas) groups.of(quota.owner.name).quota = quota;
   for (const payer of payers) groups.of(payer.owner.name).payer = payer;
   for (const { name: price, groups: shares = {} } of prices)
     for (const [name, permille] of Object.entries(shares))
       groups.of(name).shares = new Map(groups.of(name).shares).set(price, permille);
-  const byDepartment = Map.groupBy(groups.values(), ({ department }) => department && foldForSearch(department));
+  const byDepartment = Map.groupBy(
+    groups.values(),
+    ({ department }) => department && foldForSearch(department),
+  );
   for (const { id, when, off } of rules) {
     // A rule for named people is about them, whatever group it also asks for.
     if (off || when.logins) continue;
@@ -174,7 +202,12 @@ function findObstacle({ members }: Pick<GroupCard, "members">): GroupCard["obsta
   return [...byObstacle].sort(([, a], [, b]) => countPeople(b) - countPeople(a))[0]?.[0];
 }
 
-function* buildCard(groups: Groups, group: Group, first: Outcome, parent: GroupCard | undefined): LongWork<GroupCard> {
+function* buildCard(
+  groups: Groups,
+  group: Group,
+  first: Outcome,
+  parent: GroupCard | undefined,
+): LongWork<GroupCard> {
   // The sentences of everybody's card are about people who have nothing from a group.
   const counted = group === groups.everybody ? [] : group.members;
   const { terms, exceptions } = tallyTerms(counted, first);
@@ -184,7 +217,9 @@ function* buildCard(groups: Groups, group: Group, first: Outcome, parent: GroupC
   yield;
   // A group that wins over a group that it is in makes an exception on purpose.
   const disputed = new Set(
-    losses.filter(({ by, winner = "" }) => by === "group" && counted.length > 0 && !groups.isInside(winner, group.name)),
+    losses.filter(
+      ({ by, winner = "" }) => by === "group" && counted.length > 0 && !groups.isInside(winner, group.name),
+    ),
   );
   const obstacle = findObstacle(group);
   const hasOwnBudget = group.department !== undefined && terms.payer.pays === "department";
@@ -193,7 +228,9 @@ function* buildCard(groups: Groups, group: Group, first: Outcome, parent: GroupC
     people: countPeople(group.members),
     terms,
     inherits: termTopics.filter(
-      (about) => JSON.stringify(terms[about]) === JSON.stringify(parent?.terms[about]) && !(about === "payer" && hasOwnBudget),
+      (about) =>
+        JSON.stringify(terms[about]) === JSON.stringify(parent?.terms[about]) &&
+        !(about === "payer" && hasOwnBudget),
     ),
     exceptions,
     losses: selectLosses(groups, losses, members, disputed),
@@ -208,16 +245,21 @@ function* buildCard(groups: Groups, group: Group, first: Outcome, parent: GroupC
  * Keeps one loss for each setting, under its most frequent winner. A setting that holds for most members is left out
  * if the exceptions or the disagreements already count the others.
  */
-function selectLosses(groups: Groups, losses: readonly Loss[], all: readonly Members[], disputed: ReadonlySet<Loss>): GroupCard["losses"] {
+function selectLosses(
+  groups: Groups,
+  losses: readonly Loss[],
+  all: readonly Members[],
+  disputed: ReadonlySet<Loss>,
+): GroupCard["losses"] {
   return [...Map.groupBy(losses, nameSetting).values()].flatMap((ofSetting) => {
     const loss = ofSetting[0] as Loss;
     const members = [...new Set(ofSetting.flatMap((each) => each.members))];
     const isPartial = ofSetting.some((each) => each.isPartial);
-    const isVoid = members.length === all.length && !isPartial;
-    const isCounted = loss.about === "quota" || loss.about === "payer" || ofSetting.every((each) => disputed.has(each));
+    const isCounted =
+      loss.about === "quota" || loss.about === "payer" || ofSetting.every((each) => disputed.has(each));
     if (isCounted && members.length < all.length && 2 * countPeople(members) <= countPeople(all)) return [];
     const winner = loss.by === "group" ? groups.of(loss.winner ?? "").title : loss.winner;
-    return { ...loss, members, isPartial, isVoid, ...defined({ winner }) };
+    return { ...loss, members, isPartial, ...defined({ winner }) };
   });
 }
 
@@ -232,7 +274,12 @@ function listDisagreements(groups: Groups, losses: Iterable<Loss>): Disagreement
     // With a `no`, a row that had only `never` would escape the rights of everybody else.
     const escapes = groups.everybody.rights && rights && saysOnlyNever(rights);
     const freesOnlyThem = (loss.isLiftable && !escapes && groups.countBanned(loss) === people) || undefined;
-    found.set(key, { about, winner, people, ...defined({ function: loss.function, never, offers, freesOnlyThem }) });
+    found.set(key, {
+      about,
+      winner,
+      people,
+      ...defined({ function: loss.function, never, offers, freesOnlyThem }),
+    });
   }
   return [...found.values()];
 }

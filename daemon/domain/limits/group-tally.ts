@@ -4,7 +4,13 @@ import { defined } from "../defined.ts";
 import type { UserId } from "../ids.ts";
 import { foldForSearch } from "../search-text.ts";
 import { sumBy } from "../sum.ts";
-import { type Obstacle, type Overruling, type PrintTerms, type TermTopic, termTopics } from "./print-terms.ts";
+import {
+  type Obstacle,
+  type Overruling,
+  type PrintTerms,
+  type TermTopic,
+  termTopics,
+} from "./print-terms.ts";
 import type { Purse } from "./purse.ts";
 
 /** What the sample jobs of one kind of person came to. */
@@ -49,7 +55,9 @@ function joinTerms(alike: readonly Members[]): PrintTerms {
   const { payer, quotas, printers } = all[0] as PrintTerms;
   return {
     payer: all.every((each) => each.payer.title === payer.title) ? payer : withoutTitle(payer),
-    quotas: quotas.map((quota, n) => (all.every((each) => each.quotas[n]?.title === quota.title) ? quota : withoutTitle(quota))),
+    quotas: quotas.map((quota, n) =>
+      all.every((each) => each.quotas[n]?.title === quota.title) ? quota : withoutTitle(quota),
+    ),
     printers,
   };
 }
@@ -67,13 +75,19 @@ export interface Exception {
 const maxDescribedExceptions = 2;
 
 /** `first` is the outcome of somebody who is only in the group. It stands for an empty group, and settles a tie. */
-export function tallyTerms(all: readonly Members[], first: Outcome): { terms: PrintTerms; exceptions: Exception[] } {
+export function tallyTerms(
+  all: readonly Members[],
+  first: Outcome,
+): { terms: PrintTerms; exceptions: Exception[] } {
   const terms = { ...first.terms };
   const exceptions: Exception[] = [];
   for (const about of termTopics) {
     const [most, ...others] = Array.from(
       Map.groupBy(all, ({ outcome }) => outcome.likeness[about]),
-      ([likeness, members]) => ({ members, weight: countPeople(members) + (likeness === first.likeness[about] ? 0.5 : 0) }),
+      ([likeness, members]) => ({
+        members,
+        weight: countPeople(members) + (likeness === first.likeness[about] ? 0.5 : 0),
+      }),
     ).sort((a, b) => b.weight - a.weight);
     if (most) Object.assign(terms, { [about]: joinTerms(most.members)[about] });
     for (const { members } of others.splice(0, others.length > maxDescribedExceptions ? 1 : others.length))
@@ -90,12 +104,15 @@ export interface Loss extends Overruling {
   readonly members: readonly Members[];
 }
 
-export const nameSetting = ({ about, function: name, price }: Overruling): string => `${about} ${name ?? price}`;
+export const nameSetting = ({ about, function: name, price }: Overruling): string =>
+  `${about} ${name ?? price}`;
 
 /** Lists the losses of a group's settings, those of the most people first. */
 export function tallyLosses(group: string, all: readonly Members[]): Loss[] {
   const found = all.flatMap((members) =>
-    members.outcome.overrulings.filter((each) => foldForSearch(each.group) === group).map((each) => ({ each, members })),
+    members.outcome.overrulings
+      .filter((each) => foldForSearch(each.group) === group)
+      .map((each) => ({ each, members })),
   );
   const alike = Map.groupBy(found, ({ each }) => `${nameSetting(each)} ${each.by} ${each.winner}`);
   return Array.from(alike.values(), (cases) => ({

@@ -51,7 +51,7 @@ export interface NextPage extends PagePayer {
   /** What follows the offered pages. */
   readonly beyond?: BeyondQuota;
   /** Set if the page is refused, and prints once the person chooses this payer. */
-  readonly wayOut?: PagePayer;
+  readonly wayOut?: Omit<NextPage, "wayOut">;
 }
 
 export const settingSubjects = ["right", "quota", "payer", "price"] as const;

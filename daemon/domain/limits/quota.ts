@@ -210,6 +210,8 @@ export interface QuotaLine {
   readonly owner: QuotaOwner;
   readonly unit: QuotaUnit | "sheets";
   readonly limit: number;
+  /** Set if the next period has another limit. */
+  readonly nextLimit?: number;
   readonly used: number;
   /** The part of the limit that is neither used nor set aside. */
   readonly left: number;

@@ -15,7 +15,6 @@ import { isGrave, isLargeSite, largeSiteCacheMs, listFindings } from "../diagnos
 import type { InboxQuery, InboxView, TaskView } from "./routes.ts";
 import type { FindingView } from "../diagnosis/routes.ts";
 import type { HomeContext } from "./service.ts";
-import { kindOf } from "../../domain/boxes/establishment.ts";
 
 const maxTasksOfKind = 25;
 const maxUnfoldedFindings = 3;
@@ -111,11 +110,7 @@ export function explainFinding(
 
 async function listBlocked({ accounting }: HomeContext): Promise<Tasks> {
   const found = await finishInTurns(accounting.query({ name: "blocked-people" }));
-  // Outside schools people pay when they print, so having no credit is normal.
-  const isSchool = kindOf(accounting.query({ name: "establishment" })) === "school";
-  return found
-    .filter(({ obstacle }) => isSchool || obstacle !== "credit")
-    .map((each) => ({ kind: "blocked", ...each, units: [...each.units] }));
+  return found.map((each) => ({ kind: "blocked", ...each, units: [...each.units] }));
 }
 
 const isAboutIdentity = (reason: string): boolean =>

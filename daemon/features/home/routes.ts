@@ -1,6 +1,6 @@
 // Route that lists the signed-in operator's tasks for the console's home page.
 import { z } from "zod";
-import { obstacles } from "../../domain/limits/group-overview.ts";
+import { obstacles } from "../../domain/limits/print-terms.ts";
 import { defineRoutes } from "../../http/route.ts";
 import { moneyOut, queryBoolean, time } from "../../http/schemas/shapes.ts";
 import { leaseEnd } from "../leases/routes.ts";

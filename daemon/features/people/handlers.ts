@@ -27,7 +27,7 @@ import {
   setPin,
 } from "./credentials.ts";
 import { addGuest, measureGuest } from "./guests.ts";
-import { buildMeView, listUsablePrinters, ownPrices, toMyPrinterView } from "./me-view.ts";
+import { buildMeView, listUsablePrinters, toPriceFields, toMyPrinterView } from "./me-view.ts";
 import { ensureDepartmentGroup, measureLinks } from "./nested-groups.ts";
 import { addUser } from "./new-user.ts";
 import { addTypedCard } from "./own-card.ts";
@@ -148,12 +148,13 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
 
   "GET /api/v1/me/printers": async (context, { me, language }) => {
     const printers = context.printers.conditions();
+    const prices = context.accounting.query({ name: "own-prices", user: me.id });
     const queues = context.accounting.query({ name: "queues" });
 
     return {
       printers: await mapInTurns(listUsablePrinters(context, queues), (printer) => ({
         ...toMyPrinterView(printer, queues, printers, language),
-        ...ownPrices(context, me, printer),
+        ...toPriceFields(prices?.get(printer.name)),
       })),
       queues: await listQueueAddresses(context),
     };

@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { ownFields, pickFields } from "../../domain/people/person-fields.ts";
-import { pricesFor, sidePrices } from "../../domain/jobs/price.ts";
+import type { sidePrices } from "../../domain/jobs/price.ts";
 import type { Printer, Queue } from "../../domain/printers/printing.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { PrinterCondition } from "../../printing/printers/printer-monitor.ts";
@@ -42,32 +42,32 @@ export function buildMeView(context: PeopleContext, user: User): MeView {
 }
 
 /** Says what pays for a user's prints before their credit does. */
-function describePayer({ accounting }: Core, { id }: User): Pick<MeView, "payer" | "offered"> {
-  const purses = accounting.query({ name: "purses", user: id });
-  const payer = purses?.choices.find(({ purse }) => purse === purses.preset.purse);
-  if (payer && payer.purse !== "credit") return { payer };
+function describePayer(
+  { accounting }: Core,
+  { id: user }: User,
+): Pick<MeView, "payer" | "offered" | "isFree"> {
+  const { black, color, purse = "credit", activity } = accounting.query({ name: "next-pages", user }) ?? {};
+  const isFree = (black?.pays === "free" && (color ?? black).pays === "free") || undefined;
+  const payer = purse === "credit" ? undefined : accounting.query({ name: "purse", user, purse });
   const lines = accounting
-    .query({ name: "quota-lines", owner: { kind: "user", name: id } })
+    .query({ name: "quota-lines", owner: { kind: "user", name: user }, ...defined({ activity }) })
     .filter(({ beyond }) => beyond !== undefined);
-  if (lines.length === 0) return {};
+  if (lines.length === 0 || (payer && black?.wayOut?.pays !== "offered")) return defined({ payer, isFree });
   const left: NonNullable<MeView["offered"]>["left"] = {};
   // Offered pages that are set aside for a box are still the user's.
   for (const { unit, limit, used } of lines)
     left[unit] = Math.min(left[unit] ?? limit, Math.max(0, limit - used));
-  return { offered: { left, beyond: lines.some(({ beyond }) => beyond === "credit") ? "credit" : "refuse" } };
+  const page = lines.every(({ unit }) => unit === "color") ? color : (black?.wayOut ?? black);
+  const beyond = page?.beyond ?? (page?.pays === "credit" ? "credit" : "refuse");
+  return { offered: { left, beyond }, ...defined({ payer, isFree }) };
 }
 
-export function ownPrices(
-  { accounting, clock }: Core,
-  me: User,
-  printer: Printer,
-): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> {
-  const profile = accounting.query({ name: "price", price: printer.price });
-  if (!profile) return {};
-  const groups = accounting.query({ name: "groups-of", member: me });
-  const { mono, color, sheet } = sidePrices(pricesFor(profile, clock.now(), groups));
-  return { mono, colorPrice: color, ...(sheet > 0 ? { sheet } : {}) };
-}
+export const toPriceFields = (
+  prices: ReturnType<typeof sidePrices> | undefined,
+): Pick<MyPrinterView, "mono" | "colorPrice" | "sheet"> =>
+  prices
+    ? { mono: prices.mono, colorPrice: prices.color, ...(prices.sheet > 0 ? { sheet: prices.sheet } : {}) }
+    : {};
 
 export function toMyPrinterView(
   printer: Printer,

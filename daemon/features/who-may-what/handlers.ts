@@ -5,7 +5,7 @@ import {
   printerFunctions,
   saysOnlyNever,
 } from "../../domain/limits/access-right.ts";
-import type { QuotaOwner } from "../../domain/limits/quota.ts";
+import { defined } from "../../domain/defined.ts";
 import { entryOf } from "../../domain/people/group-nesting.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
@@ -27,7 +27,8 @@ import type { LimitsContext } from "./service.ts";
 import {
   flagCutOffBoxes,
   toOwnRulesView,
-  toQuotaLineViews,
+  listQuotaLineViews,
+  toSavedQuotaView,
   toQuotaView,
   toRightsRow,
   namePeopleInRules,
@@ -126,7 +127,7 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
 
   "GET /api/v1/quotas/{kind}/{name}": (context, { params, language }) =>
     withOwner(context, params, async (owner) => {
-      const lines = toQuotaLineViews(context, context.accounting.query({ name: "quota-lines", owner }));
+      const lines = listQuotaLineViews(context, owner);
       return {
         lines: lines.some(({ aside }) => aside.length > 0)
           ? await flagCutOffBoxes(context, lines, language)
@@ -137,7 +138,7 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
   "PUT /api/v1/quotas/{kind}/{name}": (context, { params, body, by }) =>
     withOwner(context, params, async (owner) => {
       const outcome = await saveQuota(context, owner, body, by);
-      return isRefusal(outcome) ? outcome : toQuotaView(context, outcome);
+      return isRefusal(outcome) ? outcome : toSavedQuotaView(context, outcome);
     }),
 
   "DELETE /api/v1/quotas/{kind}/{name}": (context, { params, by }) =>
@@ -149,12 +150,9 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
   "POST /api/v1/quotas/{kind}/{name}/reset": (context, { params, by }) =>
     withOwner(context, params, (owner) => context.accounting.execute({ name: "reset-quota", by, owner })),
 
-  "GET /api/v1/me/quotas": (context, { me, query }) => {
-    const owner: QuotaOwner = { kind: "user", name: me.id };
-    return {
-      lines: toQuotaLineViews(context, context.accounting.query({ name: "quota-lines", owner, ...query })),
-    };
-  },
+  "GET /api/v1/me/quotas": (context, { me, query }) => ({
+    lines: listQuotaLineViews(context, { kind: "user", name: me.id }, query.activity),
+  }),
 
   "GET /api/v1/me/activities": (context, { me, query }) => {
     const { activities, total } = context.accounting.query({ name: "activities-of", user: me.id, ...query });
@@ -180,11 +178,11 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
       const printer = query.printer && core.accounting.query({ name: "printer", printer: query.printer });
       const verdict = (name: PrinterFunction) => judgeRight(rights, groups, name, printer);
       const all = core.accounting.query({ name: "printers" });
-      const open = all.filter((each) => judgeRight(rights, groups, "print", each).allowed);
-      const inColor = open.filter((each) => judgeRight(rights, groups, "print-color", each).allowed);
+      const { black, color } = core.accounting.query({ name: "next-pages", user: member.id }) ?? {};
       return {
         rights: printerFunctions.map((name) => ({ function: name, ...verdict(name) })),
-        printers: { all: all.length, print: open.length, color: inColor.length },
+        printers: { all: all.length, ...core.accounting.query({ name: "open-printers", user: member.id }) },
+        nextPages: defined({ black, color }),
       };
     }),
 

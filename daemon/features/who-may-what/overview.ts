@@ -3,6 +3,7 @@ import type { Core } from "../../core.ts";
 import type { PrinterFunction } from "../../domain/limits/access-right.ts";
 import { defined } from "../../domain/defined.ts";
 import type { GroupCard } from "../../domain/limits/group-overview.ts";
+import { countPeople, type Members } from "../../domain/limits/group-tally.ts";
 import { pricesAt } from "../../domain/jobs/price.ts";
 import { toBudgetName } from "../../domain/limits/purse.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
@@ -15,6 +16,7 @@ import { toQuotaView, toRightsRow, toRulesView } from "./views.ts";
 import { describeBudgets } from "../../http/budget-standings.ts";
 
 const maxDisagreements = 10;
+const maxNamedMembers = 200;
 
 type Outline = NonNullable<OverviewView["outline"]>;
 
@@ -29,6 +31,11 @@ function listDisputes(all: readonly GroupCard[], shown: readonly GroupCard[]): O
   return [...rightsOf].flatMap(([group, rights]) => [...rights].map((right) => ({ group, function: right })));
 }
 
+const hasWarning = ({ obstacle = "unpaid", disagreements, losses, people }: GroupCard): boolean =>
+  obstacle !== "unpaid" ||
+  disagreements.length > 0 ||
+  losses.some(({ members }) => countPeople(members) === people);
+
 /** Keeps the cards that the request asks for, and the last one, which is everybody's. */
 function selectCards(
   all: readonly GroupCard[],
@@ -38,7 +45,7 @@ function selectCards(
   const wanted = foldForSearch(query.search?.trim() ?? "");
   const included = foldForSearch(query.include ?? "");
   const groups = all.slice(0, -1);
-  const warned = groups.filter(({ obstacle, disagreements }) => obstacle || disagreements.length > 0);
+  const warned = groups.filter(hasWarning);
   const found = (query.warned ? warned : groups).filter(({ name, title }) =>
     foldForSearch(`${title} ${name}`).includes(wanted),
   );
@@ -68,7 +75,9 @@ export async function showOverview(
   const { accounting, clock } = core;
   const overview = await finishInTurns(accounting.query({ name: "group-overview" }), signal);
   const { selected, outline } = selectCards(overview.cards, query);
-  const cards = await mapInTurns(selected, (card) => toCardView(core, card));
+  const cards = await mapInTurns(selected, (card) =>
+    toCardView(core, card, foldForSearch(card.name) === foldForSearch(query.include ?? "")),
+  );
   const printers = accounting.query({ name: "printers" });
   const shownRules = new Set(cards.flatMap(({ rules }) => rules));
   const shownPrices = new Set([
@@ -135,7 +144,22 @@ export async function listExceptions(
   };
 }
 
-function toCardView(core: Core, card: GroupCard): OverviewView["cards"][number] {
+function nameMembers({ accounting }: Core, all: readonly Members[]): { login: string; name: string }[] {
+  const first = all
+    .values()
+    .flatMap(({ people }) => people)
+    .take(maxNamedMembers);
+  return [...first]
+    .flatMap(({ id }) => accounting.query({ name: "user", id }) ?? [])
+    .map(({ login, name }) => ({ login, name }))
+    .sort((a, b) => a.name.localeCompare(b.name));
+}
+
+function toCardView(core: Core, card: GroupCard, namesMembers: boolean): OverviewView["cards"][number] {
+  const count = (members: readonly Members[]) => ({
+    people: countPeople(members),
+    ...(namesMembers ? { members: nameMembers(core, members) } : {}),
+  });
   const { name, title, depth, people, quota, payer, rights, rightsRow = name, shares, disagreements } = card;
   return {
     name,
@@ -148,13 +172,23 @@ function toCardView(core: Core, card: GroupCard): OverviewView["cards"][number] 
     purses: [...card.purses],
     rules: [...card.rules],
     shares: Array.from(shares ?? [], ([price, permille]) => ({ price, permille })),
-    disagreements: disagreements.slice(0, maxDisagreements).map(({ loser: _loser, ...rest }) => rest),
+    disagreements: disagreements.slice(0, maxDisagreements),
     disagreementCount: disagreements.length,
     ...defined({
       quota: quota && toQuotaView(core, quota),
       payer: payer && toPayerView(core, payer),
       rights: rights && toRightsRow(rightsRow, withVisiblePrinters(core, rights)),
-      obstacle: card.obstacle,
     }),
+    ...(card.obstacle === "unpaid" ? { isUnpaid: true } : defined({ obstacle: card.obstacle })),
+    terms: card.terms,
+    inherits: [...card.inherits],
+    exceptions: card.exceptions.map(({ members, ...exception }) => ({ ...exception, ...count(members) })),
+    losses: card.losses.map(({ about, by, isPartial = false, members, function: right, price, winner }) => ({
+      about,
+      by,
+      isPartial,
+      ...count(members),
+      ...defined({ function: right, price, winner }),
+    })),
   };
 }

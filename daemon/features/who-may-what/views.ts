@@ -10,7 +10,7 @@ import {
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { RuleBook } from "../../domain/limits/print-rule.ts";
-import type { Quota, QuotaLine, QuotaOwner } from "../../domain/limits/quota.ts";
+import { type Quota, type QuotaLine, type QuotaOwner, quotaUnits, spanAt } from "../../domain/limits/quota.ts";
 import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
 import type { Language } from "../../words/index.ts";
 import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";
@@ -36,17 +36,40 @@ export const toQuotaView = (
   version,
 });
 
-/** Converts quota balances for the API, replacing the ids of owners and boxes with names. */
-export const toQuotaLineViews = (core: Core, lines: readonly QuotaLine[]): QuotaLineView[] =>
-  lines.map(({ owner, aside, ...line }) => ({
+/** Adds to a quota that was just saved the day from which it applies to everybody, unless that is today. */
+export function toSavedQuotaView(core: Core, quota: Quota): QuotaView & { laterFrom?: string } {
+  const isLater = quotaUnits.some((unit) => (quota.immediate ?? quota).limits[unit] !== quota.limits[unit]);
+  const { next } = spanAt(
+    { ...quota, calendar: core.accounting.query({ name: "calendar" }) },
+    core.clock.now(),
+  );
+  return { ...toQuotaView(core, quota), ...(isLater ? { laterFrom: next } : {}) };
+}
+
+/**
+ * Lists quota balances for the API, with names in place of the ids of owners and boxes. Unless an activity is
+ * `chosen`, a person has those of their next page.
+ */
+export function listQuotaLineViews(core: Core, of: QuotaOwner, chosen?: string): QuotaLineView[] {
+  const isUsual = of.kind === "user" && chosen === undefined;
+  const next = isUsual ? core.accounting.query({ name: "next-pages", user: of.name as UserId }) : undefined;
+  const isIdle = next && next.purse !== "credit" && next.color?.pays !== "offered";
+  const lines = core.accounting.query({
+    name: "quota-lines",
+    owner: of,
+    ...defined({ activity: chosen ?? next?.activity }),
+  });
+  return lines.map(({ owner, aside, ...line }) => ({
     ...toDisplayOwner(core, owner),
     ...line,
     ...(line.beyond ? { offered: true as const } : {}),
+    ...(line.beyond && isIdle ? { isIdle } : {}),
     aside: aside.map(({ box, amount }) => ({
       box: core.accounting.query({ name: "boxes" }).find(({ id }) => id === box)?.name ?? box,
       amount,
     })),
   }));
+}
 
 /**
  * Marks the parts of a quota that are set aside for boxes that are now unreachable. Those boxes might already

@@ -67,6 +67,7 @@ export const problems = {
   "refused.budget-reached.manager-credit":
     "The budget of “{name}” has {left} left. Ask {manager}, or pay yourself.",
   "refused.budget-reached.manager": "The budget of “{name}” has {left} left. Ask {manager}.",
+  "refused.budget-reached.offered": "The budget of “{name}” has {left} left. You still have offered pages.",
   "refused.budget-reached.credit":
     "The budget of “{name}” has {left} left. Print fewer pages, or pay yourself.",
   "refused.budget-reached.left": "The budget of “{name}” has {left} left. Print fewer pages.",

@@ -34,7 +34,8 @@ export const otherNames: Readonly<Record<string, string>> = {
     "connexion, mot de passe des annuaires, school password, sso, ent, saml, cas, openid, authentification, sign in, login",
   [settingGroupUrl("library")]:
     "sip2, sigb, koha, evergreen, carte de bibliothèque, code-barres, library card, barcode",
-  "/admin/who-may-what": "couleur, interdire, autoriser, limite, quota, colour, color, forbid, limit",
+  "/admin/who-may-what":
+    "exceptions, couleur, interdire, autoriser, limite, quota, colour, color, forbid, limit",
   "/admin/quotas": "quota, pages offertes, pages gratuites, plafond, free pages, allowance",
   "/admin/prices": "prix, tarif, coût par page, taux de tva, price, tariff, vat rate",
   "/admin/rules": "recto verso, règle, filigrane, champs en plus, duplex, rule, watermark, extra fields",

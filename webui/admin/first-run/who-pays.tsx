@@ -8,7 +8,7 @@ import { Form } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { quotaSpans } from "../who-may-what/quotas.tsx";
+import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import {
   listWithoutBudget,
   offersPages,

@@ -122,7 +122,9 @@ function BlockedLine({ task: { obstacle, people, units, moreUnits } }: TaskOf<"b
       what={say("home.blocked", { n: people })}
       why={[new Intl.ListFormat(language).format(names), say(`home.blocked.${obstacle}`)]}
     >
-      <TaskLink href={obstacle === "budget" ? "/admin/budgets" : "/admin/who-may-what"}>
+      <TaskLink
+        href={obstacle === "budget" || obstacle === "rule" ? `/admin/${obstacle}s` : "/admin/who-may-what"}
+      >
         {say(`home.blocked.${obstacle}.fix`)}
       </TaskLink>
     </TaskLine>

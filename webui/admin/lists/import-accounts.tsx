@@ -8,7 +8,7 @@ import { callApi } from "../../shared/api.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { quotaSpans } from "../who-may-what/quotas.tsx";
+import { quotaSpans } from "../who-may-what/quota-form.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { CreditSums } from "./credit-sums.tsx";

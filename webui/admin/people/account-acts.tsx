@@ -13,7 +13,7 @@ import { Aside } from "../parts/drawer.tsx";
 import { MoreMenu } from "../parts/record.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { CloseAccountForm } from "./account-close.tsx";
-import { usePayer } from "./account-figures.tsx";
+import { useRights } from "../who-may-what/user-rights.tsx";
 
 interface Props {
   readonly user: UserView;
@@ -51,10 +51,10 @@ export function AccountActs({ user, changeCredit }: Props) {
 /** The button is the page's primary one only if the person's credit pays for their prints. */
 function TakePaymentButton({ user, changeCredit }: Props) {
   const { say } = useWords();
-  const { preset, beyond } = usePayer(user.login);
+  const { pays, beyond } = useRights(user.login)?.nextPages.black ?? {};
   return (
     <Button
-      variant={preset?.purse === "credit" && beyond !== "refuse" ? "filled" : "default"}
+      variant={pays === "credit" || beyond === "credit" ? "filled" : "default"}
       leftSection={<IconCashRegister size={16} aria-hidden />}
       onClick={() => changeCredit({ kind: "top-up" })}
     >

@@ -1,10 +1,11 @@
 // The row of figures on a user's page: who pays, the credit, and what is left of the quotas.
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
-import { payerLabel } from "../../../daemon/words/purses.ts";
+import { describeNextPages } from "../../../daemon/words/print-terms.ts";
 import { CreditParts } from "../../shared/credit-parts.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
-import { QuotaFigures, useQuotaLines } from "../who-may-what/quota-figures.tsx";
+import { useRights } from "../who-may-what/user-rights.tsx";
+import { QuotaFigures } from "../who-may-what/quota-figures.tsx";
 import { Figure, Figures } from "../parts/record.tsx";
 
 interface Props {
@@ -21,38 +22,16 @@ export function AccountFigures({ user }: Props) {
   );
 }
 
-/**
- * Returns the purse that pays a user's prints, and what happens beyond their offered pages, if they have any.
- */
-export function usePayer(login: string) {
-  const { data } = useApi("GET /api/v1/users/{login}/purses", { params: { login } });
-  const beyond = useQuotaLines({ kind: "user", name: login })?.find((line) => line.beyond)?.beyond;
-  return { preset: data?.purses[0], beyond };
-}
-
 function PayerFigure({ user: { login } }: Props) {
-  const { say, money, language } = useWords();
-  const { preset, beyond } = usePayer(login);
-  const label = say("payer.head.payer");
-  if (!preset) return <Figure name={label} value="…" />;
-  if (preset.purse !== "credit") {
-    const note =
-      preset.spendable === undefined
-        ? undefined
-        : say("person.payer.left", { amount: money(preset.spendable) });
-    return (
-      <Figure name={label} value={payerLabel(language, preset)}>
-        {note}
-      </Figure>
-    );
-  }
-  return beyond ? (
-    <Figure name={label} value={say("payer.establishment")}>
-      {say(`person.payer.beyond.${beyond}`)}
-    </Figure>
-  ) : (
-    <Figure name={label} value={say("person.payer.self")}>
-      {say("person.payer.self.note")}
+  const words = useWords();
+  const pages = useRights(login)?.nextPages;
+  const purses = useApi("GET /api/v1/users/{login}/purses", { params: { login } }).data?.purses;
+  const left = purses?.find(({ title }) => title && title === pages?.black?.title)?.spendable;
+  const [payer, ...notes] = pages ? describeNextPages(words, pages) : ["…"];
+  if (left !== undefined) notes.unshift(words.say("person.payer.left", { amount: words.money(left) }));
+  return (
+    <Figure name={words.say("payer.head.payer")} value={payer}>
+      {notes.join(" · ")}
     </Figure>
   );
 }

@@ -2,14 +2,13 @@
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { useQuery } from "@tanstack/react-query";
-import { establishmentQuery } from "../../shared/establishment-query.ts";
 
 const tones = {
   closed: "unknown",
   ended: "unknown",
   unknown: "unknown",
   right: "needs",
+  rule: "needs",
   quota: "needs",
   budget: "needs",
   credit: "needs",
@@ -32,10 +31,8 @@ export function StandingBadge({
   readonly isPill?: boolean;
 }) {
   const state = findState(user);
-  // Outside schools people pay when they print, so having no credit is normal.
-  const isNormal = useQuery(establishmentQuery).data?.kind !== "school" && state === "credit";
   return (
-    <StatusBadge tone={isNormal ? "unknown" : tones[state]} isPill={isPill}>
+    <StatusBadge tone={user.standing?.prepays ? "unknown" : tones[state]} isPill={isPill}>
       {useWords().say(`person.state.${state}`)}
     </StatusBadge>
   );

@@ -17,7 +17,7 @@ import { PersonSelect } from "../parts/person-select.tsx";
 import { Section } from "../parts/section.tsx";
 import { saveUnit } from "../parts/unit-kinds.ts";
 import { ValueFact } from "../parts/value-fact.tsx";
-import { quotaSpans } from "./quotas.tsx";
+import { quotaSpans } from "./quota-form.tsx";
 import { isValidShare, ShareFields, type ShareValue } from "./share-fields.tsx";
 
 const ways = ["never", "add", "fill-up"] as const;

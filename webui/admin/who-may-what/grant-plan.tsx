@@ -15,7 +15,7 @@ import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { EditableFact, Facts } from "../parts/facts.tsx";
 import { Section } from "../parts/section.tsx";
-import { quotaSpans } from "./quotas.tsx";
+import { quotaSpans } from "./quota-form.tsx";
 
 export function GrantPlanSection({ group }: { readonly group: string }) {
   const { say, money } = useWords();

@@ -1,4 +1,4 @@
-// Console pages that say who may do what: groups, exceptions, rules, rights and quotas; and budgets.
+// Console pages that say who may do what: groups, rules, rights and quotas; and budgets.
 import { lazySection } from "../../shared/lazy-section.tsx";
 import type { ConsolePage, RecordPage } from "../parts/console-page.ts";
 
@@ -10,13 +10,6 @@ export const groupPages: readonly ConsolePage[] = [
     permissions: ["people.see"],
     help: "who-may-what",
     Page: lazySection(() => import("./cards/page.tsx").then((file) => file.CardsPage)),
-  },
-  {
-    at: "/admin/exceptions",
-    title: "admin.page.exceptions",
-    permissions: ["people.see"],
-    help: "who-may-what#exceptions",
-    Page: lazySection(() => import("./cards/exceptions.tsx").then((file) => file.ExceptionsPage)),
   },
 ];
 
@@ -35,7 +28,6 @@ export const limitPages: readonly ConsolePage[] = [
   {
     at: "/admin/rights",
     title: "admin.page.rights",
-    label: "menu.rights",
     permissions: ["prices.change"],
     help: "rules#rights",
     Page: lazySection(() => import("./rights.tsx").then((file) => file.RightsPage)),

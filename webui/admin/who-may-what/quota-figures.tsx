@@ -1,11 +1,10 @@
 // Figures of what is left of the quotas of a user, a department or an activity.
 import { Box } from "@mantine/core";
 import type { QuotaLineView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useApi } from "../../shared/queries.ts";
 import { StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { isRunningOut, QuotaLeftBar } from "../../shared/quota-bar.tsx";
+import { isRunningOut, listQuotaNotes, QuotaLeftBar } from "../../shared/quota-bar.tsx";
 import { Figure } from "../parts/record.tsx";
 
 export interface QuotaOwnerProps {
@@ -19,12 +18,14 @@ export const useQuotaLines = ({ kind, name }: QuotaOwnerProps): readonly QuotaLi
 
 /** Where several quotas count the same unit, the one with the least left is shown. */
 export function QuotaFigures(owner: QuotaOwnerProps) {
-  const { say, money, count, language } = useWords();
+  const words = useWords();
+  const { say, money, count } = words;
   const byUnit = Map.groupBy(useQuotaLines(owner) ?? [], ({ unit }) => unit);
   const tightest = [...byUnit.values()].flatMap((lines) =>
-    lines.toSorted((a, b) => a.left - b.left).slice(0, 1),
+    lines.toSorted((a, b) => Number(!b.isIdle) - Number(!a.isIdle) || a.left - b.left).slice(0, 1),
   );
-  return tightest.map(({ unit, beyond, left, limit, next }) => {
+  return tightest.map((line) => {
+    const { unit, beyond, left, limit } = line;
     const format = unit === "amount" ? money : count;
     const label = say(beyond ? `quota.offered.${unit}` : `quota.unit.${unit}`);
     return (
@@ -37,12 +38,12 @@ export function QuotaFigures(owner: QuotaOwnerProps) {
             <StatusBadge tone="waiting">{say(left > 0 ? "budget.low" : "budget.empty")}</StatusBadge>
           )
         }
-        unit={say("person.quota.of", { limit: format(limit) })}
+        unit={say("person.quota.of", { limit: format(limit), n: left })}
       >
         <Box py={7}>
           <QuotaLeftBar left={left} limit={limit} />
         </Box>
-        {say("quota.next", { limit: format(limit), day: formatDay(language, Date.parse(next), "UTC") })}
+        {listQuotaNotes(words, line)}
       </Figure>
     );
   });

@@ -7,7 +7,7 @@ import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { unitUrl } from "../parts/unit-kinds.ts";
 import { accountUrl } from "../parts/urls.ts";
-import { describeLimits } from "./quota-words.ts";
+import { describeLimits } from "../../../daemon/words/print-terms.ts";
 
 export function QuotasPage() {
   const { say } = useWords();

@@ -7,7 +7,7 @@ import { bindParts } from "../../shared/fields.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { quotaSpans } from "./quotas.tsx";
+import { quotaSpans } from "./quota-form.tsx";
 
 export type ShareValue = NonNullable<BudgetView["share"]> | null;
 

@@ -9,7 +9,8 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { markOf, RightMark } from "./right-mark.tsx";
 
-const useRights = (login: string) => useApi("GET /api/v1/users/{login}/rights", { params: { login } }).data;
+export const useRights = (login: string) =>
+  useApi("GET /api/v1/users/{login}/rights", { params: { login } }).data;
 
 /** Says in one sentence where a user's rights let them print, and whether in colour. */
 export function RightsSentence({ user: { login, name } }: { readonly user: UserView }) {

@@ -51,8 +51,11 @@ export const meView = z
     ...creditParts,
     /** The budget or the establishment, if one of them pays for the user instead of their credit. */
     payer: purseStanding.exactOptional(),
+    /** Set if a page costs nothing, at any printer. */
+    isFree: z.literal(true).exactOptional(),
     /**
-     * What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota.
+     * What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota,
+     * and while `payer` can pay.
      */
     offered: z
       .object({

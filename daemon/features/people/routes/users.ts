@@ -1,6 +1,6 @@
 // Users and their credentials.
 import { z } from "zod";
-import { obstacles } from "../../../domain/limits/group-overview.ts";
+import { obstacles } from "../../../domain/limits/print-terms.ts";
 import { personFieldNames } from "../../../domain/people/person-fields.ts";
 import { roles as roleNames, credentialKinds } from "../../../domain/people/user.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
@@ -102,6 +102,8 @@ export const userView = z
       .object({
         /** What keeps the user from printing one black page. */
         obstacle: z.enum(obstacles).exactOptional(),
+        /** Set if only credit is missing, where people add it when they print. */
+        prepays: z.literal(true).exactOptional(),
         isQuotaUsedUp: z.boolean(),
         /** The page or sheet quota of which the user has the least left. */
         pages: z.object({ left: z.int(), limit: z.int() }).exactOptional(),

@@ -13,6 +13,7 @@ import {
 } from "../../../cli/declare.ts";
 import { spans } from "../../../domain/calendar.ts";
 import { beyondQuotaChoices } from "../../../domain/limits/quota.ts";
+import { formatIsoDay } from "../../../words/clicks.ts";
 import type { QuotaLineView } from "../routes/quotas.ts";
 import { hintAtDepartment } from "./class-hint.ts";
 
@@ -39,7 +40,8 @@ export const quotaCommands = noun("quota", [
       return quota;
     },
     done: "cli.quota-set",
-    show: async (context, { beyond, kind, name }) => [
+    show: async (context, { beyond, kind, name, laterFrom }) => [
+      laterFrom && context.say("cli.quota-later", { day: formatIsoDay(context.language, laterFrom) }),
       beyond && context.say(`quota.offer.${beyond}`),
       kind === "group" && (await hintAtDepartment(context, name)),
     ],

@@ -1,18 +1,18 @@
 // The overview of who may do what: for each group its settings, and what they come to for its people.
 import { z } from "zod";
 import { printerFunctions } from "../../../domain/limits/access-right.ts";
-import { disagreementSubjects } from "../../../domain/limits/group-disagreements.ts";
-import { obstacles } from "../../../domain/limits/group-overview.ts";
+import { obstacles, settingSubjects, termTopics, winnerKinds } from "../../../domain/limits/print-terms.ts";
 import { budgetKinds } from "../../../domain/limits/purse.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, purse, queryBoolean, sharedMark, version } from "../../../http/schemas/shapes.ts";
 import { payerView } from "./payers.ts";
+import { printTerms, somePrintTerms } from "./print-terms.ts";
 import { quotaView } from "./quotas.ts";
 import { rightsRow } from "./rights.ts";
 import { ruleView } from "./rules.ts";
 
 const disagreement = z.object({
-  about: z.enum(disagreementSubjects),
+  about: z.enum(settingSubjects),
   function: z.enum(printerFunctions).exactOptional(),
   /** The group whose setting applies instead, and to how many people. */
   winner: z.string(),
@@ -21,6 +21,33 @@ const disagreement = z.object({
   never: z.literal(true).exactOptional(),
   /** Set if only these people would gain the right if that group said `no` instead. */
   freesOnlyThem: z.literal(true).exactOptional(),
+  /** Set if that group's quota wins because it offers its pages. */
+  offers: z.literal(true).exactOptional(),
+});
+
+const somePeople = z.object({
+  people: z.int(),
+  /** Up to 200 of them, on the card that `include` names. */
+  members: z.array(z.object({ login: z.string(), name: z.string() })).exactOptional(),
+});
+
+const exception = somePeople.extend({
+  about: z.enum(termTopics),
+  /** What holds for them instead. Absent where rarer cases are gathered. */
+  terms: somePrintTerms.exactOptional(),
+  /** Set if they keep their former quota until this day. */
+  laterFrom: z.iso.date().exactOptional(),
+});
+
+const loss = somePeople.extend({
+  about: z.enum(settingSubjects),
+  function: z.enum(printerFunctions).exactOptional(),
+  price: z.string().exactOptional(),
+  /** What wins for most of them, with its title if it is a group or a budget. */
+  by: z.enum(winnerKinds),
+  winner: z.string().exactOptional(),
+  /** True if the setting still holds for them at some printer, or in some unit. */
+  isPartial: z.boolean(),
 });
 
 const card = z.object({
@@ -48,6 +75,16 @@ const card = z.object({
   disagreementCount: z.int(),
   /** Why none of its people can print. */
   obstacle: z.enum(obstacles).exactOptional(),
+  /** Set if its people prepay, and none has enough credit for a page. */
+  isUnpaid: z.literal(true).exactOptional(),
+  /** What sample jobs come to for most of its people, or would for the first. */
+  terms: printTerms,
+  /** The topics of `terms` on which its first parent's card says the same. */
+  inherits: z.array(z.enum(termTopics)),
+  /** Its people for whom `terms` do not hold. */
+  exceptions: z.array(exception),
+  /** Its settings that have no effect for some or all of its people. */
+  losses: z.array(loss),
 });
 
 const budgets = z.array(

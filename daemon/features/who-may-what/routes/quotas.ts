@@ -36,6 +36,10 @@ export const quotaLine = z
     name: z.string(),
     unit: z.enum([...quotaUnits, "sheets"]),
     limit: z.int(),
+    /** Set if the next period has another limit. */
+    nextLimit: z.int().exactOptional(),
+    /** Set if these offered pages are not used, because a budget or the establishment pays. */
+    isIdle: z.literal(true).exactOptional(),
     used: z.int(),
     left: z.int(),
     ...offer,
@@ -97,7 +101,10 @@ export const quotaRoutes = defineRoutes("people", {
       now: z.boolean().default(false),
       version: version.exactOptional(),
     }),
-    answer: quotaView,
+    answer: quotaView.extend({
+      /** Set if those who have printed in this period keep their former limits until this day. */
+      laterFrom: z.iso.date().exactOptional(),
+    }),
   },
   "DELETE /api/v1/quotas/{kind}/{name}": {
     summary: { en: "Remove a quota", fr: "Retirer un quota" },

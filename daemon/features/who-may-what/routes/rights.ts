@@ -3,6 +3,7 @@ import { z } from "zod";
 import { maxPrintersPerRightChange, printerFunctions } from "../../../domain/limits/access-right.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
+import { nextPage } from "./print-terms.ts";
 
 const ticks = z.partialRecord(z.enum(printerFunctions), z.boolean());
 const functions = z.array(z.enum(printerFunctions));
@@ -81,6 +82,8 @@ export const rightRoutes = defineRoutes("people", {
       ),
       /** How many printers there are, and at how many the person may print, and print in colour. */
       printers: z.object({ all: z.int(), print: z.int(), color: z.int() }),
+      /** Who pays for their next page. A page is absent if rights or rules allow it nowhere. */
+      nextPages: z.object({ black: nextPage.exactOptional(), color: nextPage.exactOptional() }),
     }),
   },
   "PUT /api/v1/rights/{group}": {

@@ -20,6 +20,7 @@ import type { User } from "../../../domain/people/user.ts";
 import { unitOfBudget } from "../../budgets.ts";
 import { copyRecallsFrom, hasLevel } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
+import { listOfferCounters } from "../../offering-quotas.ts";
 import type { PricedPages } from "../../pricing.ts";
 import { findPresetPurse } from "../../purse-choice.ts";
 import { describeShare, listShareAccounts } from "../../remaining-quota.ts";
@@ -120,9 +121,11 @@ export function openPurse(view: View, user: User, purse: Purse | undefined): Acc
 function holdInPurse(
   view: View,
   user: User,
-  { quote: { purse, total: amount }, shortfall, isUncharged }: PricedPages,
+  priced: PricedPages,
   { by, recalled }: HoldRequest,
 ): readonly Hold[] | Refusal {
+  const { quote, shortfall, isUncharged } = priced;
+  const { purse, total: amount } = quote;
   if (purse === "establishment" || isUncharged) return [];
   const account = openPurse(view, user, purse);
   if (!account) return refuse("account-closed");
@@ -134,7 +137,10 @@ function holdInPurse(
       ? { ...account, reserved: money(account.reserved + amount) }
       : reserve(account, amount);
   if (isRefusal(held) && shortfall === "record") return [];
-  if (isRefusal(held)) return owner ? refuseBudget(view, user, { owner, account, amount }) : held;
+  if (isRefusal(held))
+    return owner
+      ? mentionOffer(view, user, priced, refuseBudget(view, user, { owner, account, amount }))
+      : held;
   for (const each of [account, ...listShareAccounts(view, user.id, purse)]) {
     const copying = sumSlicesAgainst(each, view.at, !by || by.kind === "user" ? { user: user.id } : {});
     if (shortfall === "refuse" && amount > 0 && copying > 0 && fundsOf(each) - amount < copying)
@@ -209,4 +215,18 @@ function refuseBudget(view: KeyReader, user: User, { owner, account, amount }: S
       lent: !account.lent && account.allowances >= missing ? account.allowances : undefined,
     }),
   });
+}
+
+/** Adds to a budget's refusal that the user could take offered pages instead. */
+function mentionOffer(
+  view: View,
+  user: User,
+  { activity, choice, quote }: PricedPages,
+  refusal: Refusal,
+): Refusal {
+  const counters = choice?.allowsCredit ? listOfferCounters(view, user, activity) : [];
+  const counting = counters.filter(({ measure }) => measure !== "color" || quote.impressionsColor > 0);
+  const hasOffered =
+    quote.impressions > 0 && counting.length > 0 && counting.every(({ unused }) => unused > 0);
+  return hasOffered ? { ...refusal, with: { ...refusal.with, hasOffered: 1 } } : refusal;
 }

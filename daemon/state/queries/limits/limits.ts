@@ -98,6 +98,7 @@ function listQuotaLines(
       owner: each.owner,
       unit: measureOf(each.unit, account),
       limit: account.limit,
+      ...(each.limit === account.limit ? {} : { nextLimit: each.limit }),
       used: account.limit - account.balance,
       left: Math.max(0, availableCredit(account)),
       ...each.quota.offered,

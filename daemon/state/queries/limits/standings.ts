@@ -5,9 +5,31 @@ import { PrintObstacles, type Standing } from "../../print-obstacles.ts";
 import type { QueryTable } from "../query-table.ts";
 import type { PeopleSearch } from "../../people-index.ts";
 import { readWholeNesting } from "../../units.ts";
-import { withinReach } from "../scope-rules.ts";
+import type { Reach } from "../../../domain/access/role-permissions.ts";
+import { defined } from "../../../domain/defined.ts";
+import type { NextPage } from "../../../domain/limits/print-terms.ts";
+import type { Purse } from "../../../domain/limits/purse.ts";
+import { keys } from "../../keys.ts";
+import type { StateReader } from "../../reader.ts";
+import { SamplePrints } from "../../sample-prints.ts";
+import { SampleSite } from "../../sample-site.ts";
+import { ifUserInScope, withinReach } from "../scope-rules.ts";
+
+/** A page is absent if rights or rules allow it nowhere. `purse` and `activity` are those of the black one. */
+interface NextPages {
+  readonly black?: NextPage;
+  readonly color?: NextPage;
+  readonly purse: Purse;
+  readonly activity?: string;
+}
 
 export interface StandingQueries {
+  /** What happens to a person's next page, in black and in colour. */
+  "next-pages": { input: { user: UserId }; answer: NextPages | undefined };
+  /** At how many printers rights and rules let a person print, and print in colour. */
+  "open-printers": { input: { user: UserId; within?: Reach }; answer: { print: number; color: number } };
+  /** What a side and a sheet cost a person at each printer. */
+  "own-prices": { input: { user: UserId }; answer: ReturnType<SamplePrints["listPrices"]> | undefined };
   /** The answer has the order of `users`. A closed or unknown user has no standing. */
   standings: { input: { users: readonly UserId[] }; answer: readonly (Standing | undefined)[] };
   /** The active people matching the search who cannot print one black page, have used up a quota, or both. */
@@ -19,7 +41,32 @@ export interface StandingQueries {
 
 const maxReadByKey = 2_000;
 
+function sample(state: StateReader, id: UserId, within?: Reach): SamplePrints | undefined {
+  const user = state.get(keys.user(id));
+  return user && new SamplePrints(new SampleSite(state, within), user);
+}
+
 export const standingQueries: QueryTable<StandingQueries> = {
+  "next-pages": {
+    answer(state, { user }) {
+      const samples = sample(state, user);
+      if (!samples) return undefined;
+      const [black, color] = [samples.describeNextPage("black"), samples.describeNextPage("color")];
+      return { purse: samples.choice.purse, ...defined({ black, color, activity: samples.activity }) };
+    },
+    scope: ifUserInScope(undefined),
+  },
+  "open-printers": {
+    answer(state, { user, within }) {
+      const samples = sample(state, user, within);
+      return { print: samples?.countPrinters("black") ?? 0, color: samples?.countPrinters("color") ?? 0 };
+    },
+    scope: withinReach,
+  },
+  "own-prices": {
+    answer: (state, { user }) => sample(state, user)?.listPrices(),
+    scope: ifUserInScope(undefined),
+  },
   standings: {
     answer(state, { users }) {
       const obstacles = new PrintObstacles(state);

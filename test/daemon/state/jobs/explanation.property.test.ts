@@ -21,16 +21,7 @@ import { accountOf, allocate, letters, setBudget, setPayer } from "../limits/bud
 import { changeAmelie, group, sendJob, setQuota, settle, tryRelease } from "../limits/counted-jobs.ts";
 import { amelie, operator as by, colorCapabilities, createSchool, hall } from "../school.ts";
 import { World } from "../world.ts";
-
-type Pick = <T>(...choices: readonly T[]) => T;
-
-function createPicker(seed: number): Pick {
-  let state = seed * 7_919;
-  return (...choices) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return choices[Math.floor((state / 2 ** 32) * choices.length)] as (typeof choices)[number];
-  };
-}
+import { createPicker, type Pick } from "../picker.ts";
 
 function setRandomQuota(world: World, pick: Pick): void {
   const limits = pick(
@@ -187,7 +178,7 @@ test("a user is listed as unable to print exactly if one black page is refused w
       const document = { pages: 1, colorPages: 0, size: "a4", sides: "one-sided", copies: 1 } as const;
       const trial = answerQuery({ name: "try-release", user: amelie, printer: hall, document }, reader);
       const prints = !trial?.refusal || trial.ways.some(({ way }) => way === "other-payer");
-      const person = { id: amelie, belonging: {}, funds: fundsOf(accountOf(world)) };
+      const person = { id: amelie, login: "amelie", belonging: {}, funds: fundsOf(accountOf(world)) };
       const ofMany = new PrintObstacles(reader);
       Array.from(ofMany.prepareForMany());
       const obstacle = ofMany.find(person);

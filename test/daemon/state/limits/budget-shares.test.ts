@@ -14,6 +14,7 @@ import type { Purse } from "../../../../daemon/domain/limits/purse.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
+import { readCards, readWithPeople } from "./peopled-sites.ts";
 import { PrintObstacles } from "../../../../daemon/state/print-obstacles.ts";
 import { describePurse } from "../../../../daemon/state/queries/limits/budgets.ts";
 import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
@@ -128,7 +129,7 @@ test("explanations and lists know the share, and offer own credit only where it 
     funds: money(10_000),
   });
   assert.equal(new PrintObstacles(state).find(person), "budget");
-  assert.equal(new PrintObstacles(state, "ever").find(person), undefined);
+  assert.equal(readCards(readWithPeople(world)).at(-1)?.obstacle, undefined, "a share renews by itself");
 });
 
 test("a moved charge leaves the share or enters it, if there is room", () => {

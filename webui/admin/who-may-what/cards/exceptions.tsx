@@ -6,28 +6,27 @@ import { useId, useState } from "react";
 import { Link } from "wouter";
 import type { ExceptionsView } from "../../../../daemon/features/who-may-what/routes/overview.ts";
 import { callApi } from "../../../shared/api.ts";
-import { AddButton } from "../../../shared/buttons.tsx";
 import { TextField } from "../../../shared/form.tsx";
 import { maxLengthOf } from "../../../shared/limits.ts";
 import { derivedKey, useApi } from "../../../shared/queries.ts";
 import { LoadError } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
-import { PageHead } from "../../parts/page-head.tsx";
+import { Section } from "../../parts/section.tsx";
 import { Allowed } from "../../parts/permissions.tsx";
 import { PersonSelect } from "../../parts/person-select.tsx";
 import { accountUrl } from "../../parts/urls.ts";
-import { describeLimits } from "../quota-words.ts";
+import { describeQuota } from "../../../../daemon/words/print-terms.ts";
 import classes from "./cards.module.css";
 import type { Budget, Owner } from "./overview.ts";
-import { describePayer, PayerForm } from "./payer.tsx";
-import { describeOffer, QuotaWordForm } from "./quota.tsx";
+import { describeSetPayer, PayerForm } from "./payer.tsx";
+import { QuotaForm } from "../quota-form.tsx";
 import { Sentence, Word } from "./sentence.tsx";
 
 type Person = ExceptionsView["people"][number];
 
 const maxShown = 50;
 
-export function ExceptionsPage() {
+export function ExceptionsSection() {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
   const [search] = useDebouncedValue(typed.trim(), 150);
@@ -38,54 +37,42 @@ export function ExceptionsPage() {
     isAbortable: true,
     keepsPrevious: true,
   });
-  if (error && !data) return <LoadError error={error} />;
+  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={76} />;
+  const begin = (): void => {
+    setAdding(true);
+    setAdded(undefined);
+  };
+  const add = (
+    <Allowed to="local.change">
+      <button type="button" className={classes.mend} onClick={begin}>
+        {say("may.exception.add")}
+      </button>
+    </Allowed>
+  );
   return (
-    <>
-      <PageHead title={say("admin.page.exceptions")} hint={say("may.exception.hint")}>
-        <Allowed to="local.change">
-          <AddButton
-            onClick={() => {
-              setAdding(true);
-              setAdded(undefined);
-            }}
-          >
-            {say("may.exception.add")}
-          </AddButton>
-        </Allowed>
-      </PageHead>
-      {data ? (
-        <div className={classes.columns}>
-          <div className={classes.cards}>
-            {isAdding && <PersonSelect label={say("may.trial.person")} chosen={added} choose={setAdded} />}
-            {added !== undefined && <ChosenPerson login={added} budgets={data.budgets} />}
-            {(typed !== "" || search !== "" || data.total > 12) && (
-              <TextField
-                type="search"
-                aria-label={say("may.exception.search")}
-                placeholder={say("may.exception.search")}
-                maxLength={maxLengthOf("GET /api/v1/limits/exceptions", "search")}
-                value={typed}
-                change={setTyped}
-              />
-            )}
-            {data.people.map(
-              (person) =>
-                person.login !== added && (
-                  <PersonCard key={person.login} person={person} budgets={data.budgets} />
-                ),
-            )}
-            {data.total === 0 && !isAdding && (
-              <Text>{say(search ? "table.none" : "may.exception.none")}</Text>
-            )}
-            {data.total > maxShown && (
-              <Text size="sm">{say("table.capped", { n: maxShown, total: data.total })}</Text>
-            )}
-          </div>
-        </div>
-      ) : (
-        <Skeleton h={240} />
+    <Section id="exceptions" title={say("admin.page.exceptions")} aside={add}>
+      <p className={classes.quiet}>{say("may.exception.hint")}</p>
+      {isAdding && <PersonSelect label={say("may.trial.person")} chosen={added} choose={setAdded} />}
+      {added !== undefined && <ChosenPerson login={added} budgets={data.budgets} />}
+      {(typed !== "" || search !== "" || data.total > 12) && (
+        <TextField
+          type="search"
+          aria-label={say("may.exception.search")}
+          placeholder={say("may.exception.search")}
+          maxLength={maxLengthOf("GET /api/v1/limits/exceptions", "search")}
+          value={typed}
+          change={setTyped}
+        />
       )}
-    </>
+      {data.people.map(
+        (person) =>
+          person.login !== added && <PersonCard key={person.login} person={person} budgets={data.budgets} />,
+      )}
+      {data.total === 0 && !isAdding && <Text>{say(search ? "table.none" : "may.exception.none")}</Text>}
+      {data.total > maxShown && (
+        <Text size="sm">{say("table.capped", { n: maxShown, total: data.total })}</Text>
+      )}
+    </Section>
   );
 }
 
@@ -111,17 +98,11 @@ function PersonCard({ person, budgets }: { readonly person: Person; readonly bud
   const heading = useId();
   const { login, name, quota, payer } = person;
   const owner: Owner = { ...person, kind: "user", name: login, title: name };
-  const quotaText =
-    quota &&
-    say("may.exception.quota.text", {
-      limits: describeLimits(words, quota),
-      span: say(`may.quota.${quota.span}`),
-      offer: describeOffer(words, quota),
-    });
-  const payerText = payer && describePayer(words, budgets, { payer, purses: [] });
+  const quotaText = quota && describeQuota(words, quota);
+  const payerText = payer && describeSetPayer(words, budgets, payer);
   const quotaWord = (
     <Word needs="local.change" about="quota" of={name} label={quotaText ?? say("may.exception.like-groups")}>
-      <QuotaWordForm card={owner} />
+      <QuotaForm owner={owner} />
     </Word>
   );
   const payerWord = (

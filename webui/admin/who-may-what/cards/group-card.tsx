@@ -10,7 +10,9 @@ import classes from "./cards.module.css";
 import { type CardProps, everybody, useOverview } from "./overview.ts";
 import { PayerSentences, PayerWordForm } from "./payer.tsx";
 import { PriceSentences, ShareSentences, ShareWordForm } from "./prices.tsx";
-import { QuotaSentences, QuotaWordForm } from "./quota.tsx";
+import { QuotaSentences } from "./quota.tsx";
+import { QuotaForm } from "../quota-form.tsx";
+import { Exceptions } from "./effects.tsx";
 import { PrintersSentence, PrintersWordForm, RightSentences, RightWordForm } from "./rights.tsx";
 import { type OpenRule, RuleDrawer, RuleSentences } from "./rules.tsx";
 import { Opener, type Subject, useClose } from "./sentence.tsx";
@@ -63,6 +65,8 @@ export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
             <ShareSentences card={card} />
             <RuleSentences card={card} open={(id) => setOpenRule({ id })} />
             <ParentsSentence card={card} />
+            <Exceptions card={card} />
+            {card.isUnpaid && <p className={classes.quiet}>{say("may.unpaid")}</p>}
           </div>
           <Allowed to="local.change">
             <Opener
@@ -97,7 +101,12 @@ function ParentsSentence({ card }: CardProps) {
   const parents = new Intl.ListFormat(language).format(
     card.parents.map((name) => say("may.quoted", { name: groupOf(name)?.title ?? name })),
   );
-  const hasOwn = quota || payer || rights || rules.length + shares.length > 0;
+  const hasOwn =
+    quota ||
+    payer ||
+    rights ||
+    rules.length + shares.length > 0 ||
+    card.inherits.length < Object.keys(card.terms).length;
   return <p>{say(hasOwn ? "may.like.rest" : "may.like", { parents })}</p>;
 }
 
@@ -129,7 +138,7 @@ function NewSentence({ card, addRule }: CardProps & { readonly addRule: () => vo
             {say(`may.about.${each}`)}
           </Button>
         ))}
-      {subject === "quota" && <QuotaWordForm card={card} />}
+      {subject === "quota" && <QuotaForm owner={card} />}
       {subject === "payer" && <PayerWordForm card={card} />}
       {subject === "right" && <RightWordForm card={card} mark="never" />}
       {subject === "printers" && <PrintersWordForm card={card} />}

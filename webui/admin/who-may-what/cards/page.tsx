@@ -1,5 +1,5 @@
 // The page "Who may do what": a card for each group, and the trial of a document beside them.
-import { Autocomplete, Button, Checkbox, Group, Skeleton, Text } from "@mantine/core";
+import { Autocomplete, Button, Checkbox, Group, Menu, Skeleton, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { IconPlus } from "@tabler/icons-react";
 import { type ReactNode, useMemo, useState } from "react";
@@ -17,6 +17,9 @@ import { PageHead } from "../../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../../parts/permissions.tsx";
 import { saveUnit } from "../../parts/unit-kinds.ts";
 import classes from "./cards.module.css";
+import { Link } from "wouter";
+import { MoreMenu } from "../../parts/record.tsx";
+import { ExceptionsSection } from "./exceptions.tsx";
 import { GroupCard } from "./group-card.tsx";
 import { type Card, everybody, indexOverview, OverviewContext, useOverview } from "./overview.ts";
 import { Opener, WordForm } from "./sentence.tsx";
@@ -69,12 +72,22 @@ export function CardsPage() {
   );
   return (
     <OverviewContext value={data}>
-      <PageHead title={say("admin.page.who-may-what")} {...(mayChange ? { hint: say("may.hint") } : {})}>
+      <PageHead title={say("admin.page.who-may-what")} beside={mayChange && say("may.hint")}>
         {data && (
           <Allowed to="local.change">
             <Opener label={label} title={say("units.add.group")}>
               <AddGroupForm added={show} />
             </Opener>
+            <MoreMenu>
+              {mayChange && (
+                <Menu.Item component={Link} href="/admin/rights">
+                  {say("admin.page.rights")}
+                </Menu.Item>
+              )}
+              <Menu.Item component={Link} href="/admin/quotas">
+                {say("admin.page.quotas")}
+              </Menu.Item>
+            </MoreMenu>
           </Allowed>
         )}
       </PageHead>
@@ -139,6 +152,7 @@ function CardList({ call, filter: { search, warned: onlyWarned, limit }, change 
         </Button>
       )}
       {shown.slice(-1).map(toCard)}
+      <ExceptionsSection />
     </div>
   );
 }

@@ -1,85 +1,76 @@
 // The sentences about who pays for a group, and the forms behind their words.
 import { Anchor, Checkbox, Stack } from "@mantine/core";
 import { Link } from "wouter";
+import { describePayer } from "../../../../daemon/words/print-terms.ts";
+import { findLoss, Setting } from "./effects.tsx";
 import { callApi } from "../../../shared/api.ts";
 import { SwitchField } from "../../../shared/choices.tsx";
 import { useFields } from "../../../shared/fields.ts";
 import { LongSelect } from "../../../shared/long-select.tsx";
 import { useWords, type Words } from "../../../shared/words.tsx";
 import { unitUrl } from "../../parts/unit-kinds.ts";
-import {
-  type Budget,
-  type Card,
-  type CardProps,
-  listBudgetsOf,
-  type Owner,
-  useOverview,
-} from "./overview.ts";
-import { QuotaWordForm } from "./quota.tsx";
+import { type Budget, type CardProps, listBudgetsOf, type Owner, useOverview } from "./overview.ts";
+import { QuotaForm } from "../quota-form.tsx";
 import { Sentence, useAsOpened, Word, WordForm } from "./sentence.tsx";
 import { useSession } from "../../../shared/session.tsx";
 
 const generalPayers = ["credit", "establishment", "department"] as const;
 
-function describePurse({ say }: Words, budgets: readonly Budget[], pays: string): string {
-  const general = generalPayers.find((each) => each === pays);
-  if (general) return say(`may.payer.${general}`);
-  const name = budgets.find(({ purse }) => purse === pays)?.title ?? pays.slice(pays.indexOf(":") + 1);
-  return say("may.payer.budget", { name });
-}
-
-/** Names the payer that is set for a group, or else those that its people have from elsewhere. */
-export function describePayer(
+/** Names a payer as it is set, or can be. */
+export function describeSetPayer(
   words: Words,
   budgets: readonly Budget[],
-  { payer, purses }: Pick<Card, "payer" | "purses">,
+  { pays, allowsCredit = true }: { readonly pays: string; readonly allowsCredit?: boolean },
 ): string {
-  if (payer) {
-    const named = describePurse(words, budgets, payer.pays);
-    return payer.allowsCredit || payer.pays === "credit"
-      ? named
-      : words.say("may.payer.only", { payer: named });
-  }
-  if (purses.length <= 1) return describePurse(words, budgets, purses[0] ?? "credit");
-  return words.say(purses.every((purse) => purse.includes(":")) ? "may.payer.budgets" : "may.payer.mixed");
+  const general = generalPayers.find((each) => each === pays);
+  const title = general
+    ? ""
+    : (budgets.find(({ purse }) => purse === pays)?.title ?? pays.slice(pays.indexOf(":") + 1));
+  const isOnly = !allowsCredit && pays !== "credit";
+  return describePayer(words, { pays: general ?? "budget", title, ...(isOnly && { isOnly }) });
 }
 
 export function PayerSentences({ card }: CardProps) {
   const words = useWords();
-  const overview = useOverview();
-  const { payer, quota, parents, purses, title } = card;
-  const isOnCredit = purses.every((purse) => purse === "credit");
-  if (!payer && (parents.length > 0 || (quota?.offered && isOnCredit))) return null;
+  const { budgets } = useOverview();
+  const {
+    terms: { payer, quotas },
+    inherits,
+    title,
+  } = card;
+  const hasNoQuota = quotas.length === 0 && !inherits.includes("quotas");
+  // The sentence of a quota that offers black pages says who pays.
+  const isOffered =
+    payer.pays === "credit" &&
+    !payer.color &&
+    quotas.some((each) => each.beyond && (each.pages ?? each.amount));
+  if (!card.payer && !hasNoQuota && (inherits.includes("payer") || isOffered)) return null;
   const tone = card.obstacle === "credit" || card.obstacle === "budget" ? "danger" : undefined;
-  const word = (
-    <Word
-      needs="local.change"
-      about="payer"
-      of={title}
-      label={describePayer(words, overview.budgets, card)}
-      tone={tone}
-    >
+  const toWord = (label: string) => (
+    <Word needs="local.change" about="payer" of={title} label={label} tone={tone}>
       <PayerWordForm card={card} />
     </Word>
   );
-  const noQuota = (
+  const quota = (
     <Word needs="local.change" about="quota" of={title} label={words.say("may.quota.none")}>
-      <QuotaWordForm card={card} />
+      <QuotaForm owner={card} />
     </Word>
   );
-  const isOnBudgets = payer
-    ? payer.pays !== "credit" && payer.pays !== "establishment"
-    : purses.every((purse) => purse.includes(":"));
+  const said = { payer: toWord(describePayer(words, payer)), quota };
   return (
     <>
+      {card.payer && findLoss({ card, about: "payer" }) && (
+        <Setting card={card} about="payer">
+          <Sentence
+            text="may.payer"
+            words={{ payer: toWord(describeSetPayer(words, budgets, card.payer)) }}
+          />
+        </Setting>
+      )}
       <p>
-        {quota || parents.length > 0 ? (
-          <Sentence text="may.payer" words={{ payer: word }} />
-        ) : (
-          <Sentence text="may.payer.no-quota" words={{ payer: word, quota: noQuota }} />
-        )}
+        <Sentence text={hasNoQuota ? "may.payer.no-quota" : "may.payer"} words={said} />
       </p>
-      {isOnBudgets && <EmptyBudgetSentence card={card} />}
+      {(payer.pays === "budget" || payer.pays === "department") && <EmptyBudgetSentence card={card} />}
     </>
   );
 }
@@ -143,7 +134,7 @@ export function PayerForm({
         change={(value) => form.setFieldValue("pays", value as typeof pays)}
         data={Array.from(choices, (value) => ({
           value,
-          label: describePurse(words, byPurse.get(value) ?? [], value),
+          label: describeSetPayer(words, byPurse.get(value) ?? [], { pays: value }),
         }))}
       />
       {budgets.length === 0 && !isLimited && (

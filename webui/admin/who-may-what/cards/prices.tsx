@@ -8,6 +8,7 @@ import { NativeSelectField } from "../../../shared/choices.tsx";
 import { useFields } from "../../../shared/fields.ts";
 import { MoneyInput } from "../../../shared/money-input.tsx";
 import { useWords } from "../../../shared/words.tsx";
+import { Setting } from "./effects.tsx";
 import { type CardProps, type Price, useOverview } from "./overview.ts";
 import { Sentence, useAsOpened, Word, WordForm } from "./sentence.tsx";
 
@@ -56,9 +57,9 @@ export function ShareSentences({ card }: CardProps) {
       </Word>
     );
     return (
-      <p key={price}>
+      <Setting key={price} card={card} about="price" price={price}>
         <Sentence text={prices.length > 1 ? "may.share.named" : "may.share"} words={{ share, name: price }} />
-      </p>
+      </Setting>
     );
   });
 }

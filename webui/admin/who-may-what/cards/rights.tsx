@@ -13,6 +13,7 @@ import {
   type Tick,
   tickAt,
 } from "../ticks.ts";
+import { findLoss, Setting } from "./effects.tsx";
 import { type Card, type CardProps, everybody, useOverview } from "./overview.ts";
 import { Sentence, useAsOpened, Word, WordForm, WordList } from "./sentence.tsx";
 
@@ -56,21 +57,21 @@ export function RightSentences({ card }: CardProps) {
     );
     return [[name, word]];
   };
-  return marks.map((mark) => {
-    const words = new Map(printerFunctions.flatMap((name) => toWord(name, mark)));
-    const rights = <WordList words={words} />;
-    if (words.size === 0) return null;
+  // A right that loses has a sentence of its own.
+  const byLoss = Map.groupBy(printerFunctions, (name) => findLoss({ card, about: "right", function: name }));
+  return Array.from(byLoss, ([loss, names]) => {
+    const sentences = marks.flatMap((mark) => {
+      const words = new Map(names.flatMap((name) => toWord(name, mark)));
+      const text = card.name !== everybody ? mark : mark === "yes" ? "others.yes" : "others.no";
+      const said = { rights: <WordList words={words} />, name: card.title };
+      return words.size > 0 ? <Sentence key={mark} text={`may.rights.${text}`} words={said} /> : [];
+    });
     return (
-      <p key={mark}>
-        {card.name === everybody ? (
-          <Sentence
-            text={mark === "yes" ? "may.rights.others.yes" : "may.rights.others.no"}
-            words={{ rights }}
-          />
-        ) : (
-          <Sentence text={`may.rights.${mark}`} words={{ rights, name: card.title }} />
-        )}
-      </p>
+      sentences.length > 0 && (
+        <Setting key={loss?.function ?? ""} card={card} about="right" {...loss}>
+          {sentences}
+        </Setting>
+      )
     );
   });
 }
@@ -78,11 +79,9 @@ export function RightSentences({ card }: CardProps) {
 /** Says at how many printers a group may print, unless that is so for its first parent too, or for all printers. */
 export function PrintersSentence({ card }: CardProps) {
   const { say } = useWords();
-  const { groupOf, printers } = useOverview();
-  const [parent] = card.parents;
-  const n = card.openPrinters;
-  if (n === ((parent === undefined ? undefined : groupOf(parent))?.openPrinters ?? printers.length))
-    return null;
+  const { printers } = useOverview();
+  const n = card.terms.printers;
+  if (card.parents.length > 0 ? card.inherits.includes("printers") : n === printers.length) return null;
   const label = say("may.printers.some", { n, total: printers.length });
   const word = (
     <Word about="printers" of={card.title} label={label}>

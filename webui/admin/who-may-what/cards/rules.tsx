@@ -2,6 +2,7 @@
 import { Button, Skeleton } from "@mantine/core";
 import { useState } from "react";
 import type { RulesView } from "../../../../daemon/features/who-may-what/routes/rules.ts";
+import { toLowerStart } from "../../../../daemon/words/print-terms.ts";
 import { useApiAction } from "../../../shared/actions.ts";
 import { newIdempotencyKey } from "../../../shared/api.ts";
 import { useApi } from "../../../shared/queries.ts";
@@ -15,8 +16,6 @@ import classes from "./cards.module.css";
 import { type CardProps, everybody, useOverview } from "./overview.ts";
 import { Sentence, useAsOpened } from "./sentence.tsx";
 import { useRuleWords } from "../use-rule-words.ts";
-
-const toLowerStart = (text: string): string => text.slice(0, 1).toLowerCase() + text.slice(1);
 
 export function RuleSentences({ card, open }: CardProps & { readonly open: (id: string) => void }) {
   const mayChange = usePermissions()("prices.change");

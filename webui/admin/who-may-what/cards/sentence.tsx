@@ -57,7 +57,7 @@ export function WordList({ words }: { readonly words: ReadonlyMap<string, ReactN
 }
 
 /** Closes the form that is open. */
-const CloseContext = createContext<() => void>(() => undefined);
+export const CloseContext = createContext<() => void>(() => undefined);
 export const useClose = (): (() => void) => useContext(CloseContext);
 
 interface OpenerProps {
@@ -161,7 +161,7 @@ export function WordForm({ save, remove, children }: WordFormProps) {
       {children}
       <FormFoot label={say("page.save")} size="xs" row={{ gap: "xs" }}>
         <Button size="xs" variant="default" onClick={close}>
-          {say("may.cancel")}
+          {say("page.cancel")}
         </Button>
         {remove && (
           <Button

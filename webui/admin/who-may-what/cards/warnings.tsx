@@ -1,17 +1,15 @@
 // The warnings at the foot of a card, with the buttons that mend them.
-import { Skeleton } from "@mantine/core";
 import { IconAlertTriangle, IconBan } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { Link } from "wouter";
-import { useApi } from "../../../shared/queries.ts";
-import { ProblemNotice } from "../../../shared/states.tsx";
 import { useWords } from "../../../shared/words.tsx";
 import { Allowed } from "../../parts/permissions.tsx";
 import classes from "./cards.module.css";
-import { type CardProps, type Disagreement, everybody, indexOverview, useOverview } from "./overview.ts";
+import { FetchedCard } from "./fetched-card.tsx";
+import { type Card, type CardProps, type Disagreement, everybody, useOverview } from "./overview.ts";
 import { EmptyBudgetForm, PayerWordForm } from "./payer.tsx";
 import { ShareWordForm } from "./prices.tsx";
-import { QuotaWordForm } from "./quota.tsx";
+import { QuotaForm } from "../quota-form.tsx";
 import { listPlaces, RightWordForm } from "./rights.tsx";
 import { Edit } from "./sentence.tsx";
 
@@ -83,15 +81,15 @@ function ObstacleButtons({ card }: CardProps) {
         <RightWordForm card={card} name="print" mark="yes" place={place} />
       </Edit>
     );
-  if (obstacle === "quota" && quota?.pages === 0)
+  if (obstacle === "quota" && quota && card.terms.quotas.every((each) => each.title === title))
     return (
       <Edit about="quota" of={title} label={say("may.mend.quota")}>
-        <QuotaWordForm card={card} part="limits" />
+        <QuotaForm owner={card} part="limits" />
       </Edit>
     );
-  if (obstacle === "right" || obstacle === "quota")
+  if (obstacle === "right" || obstacle === "quota" || obstacle === "rule")
     return (
-      <Link className={classes.mend} href={obstacle === "right" ? "/admin/rights" : "/admin/quotas"}>
+      <Link className={classes.mend} href={`/admin/${obstacle}s`}>
         {say(`may.mend.${obstacle}s`)}
       </Link>
     );
@@ -101,7 +99,7 @@ function ObstacleButtons({ card }: CardProps) {
     <>
       {obstacle === "credit" ? (
         <Edit about="quota" of={title} label={say("may.mend.offer")}>
-          <QuotaWordForm card={card} offers />
+          <QuotaForm owner={card} offers />
         </Edit>
       ) : (
         <Edit about="budget" of={title} label={say("may.mend.go-on")}>
@@ -121,7 +119,9 @@ function ObstacleButtons({ card }: CardProps) {
 
 function DisagreementWarning({ card, found }: CardProps & { readonly found: Disagreement }) {
   const { say } = useWords();
-  const winner = useOverview().groupOf(found.winner);
+  const { groupOf, cardOf } = useOverview();
+  const [winner, shown] = [groupOf(found.winner), cardOf(found.winner)];
+  const toForm = (winning: Card) => <WinnerForm card={winning} found={found} />;
   if (!winner) return null;
   const { about, function: name = "print", never, freesOnlyThem, people: n } = found;
   const change = say("may.mend.change", { name: winner.title });
@@ -132,7 +132,7 @@ function DisagreementWarning({ card, found }: CardProps & { readonly found: Disa
       text={
         about === "right"
           ? say(never ? "may.disagree.never" : "may.disagree.right", { right: say(`right.${name}`) })
-          : say(`may.disagree.${about}`)
+          : say(`may.disagree.${found.offers ? "offer" : about}`)
       }
     >
       {about === "right" && !never ? (
@@ -141,28 +141,17 @@ function DisagreementWarning({ card, found }: CardProps & { readonly found: Disa
         </Edit>
       ) : (
         <Edit about={about} of={winner.title} label={freesOnlyThem ? say("may.mend.allow", { n }) : change}>
-          <WinnerForm found={found} />
+          {shown ? toForm(shown) : <FetchedCard name={winner.name} show={toForm} />}
         </Edit>
       )}
     </Warning>
   );
 }
 
-/** Changes the setting that wins a disagreement. Fetches its group's card if the page does not show it. */
-function WinnerForm({ found }: { readonly found: Disagreement }) {
-  const { about, function: name = "print", freesOnlyThem, winner } = found;
-  const shown = useOverview().cardOf(winner);
-  const { data, error } = useApi("GET /api/v1/limits/overview", {
-    query: { limit: 0, include: winner },
-    isAbortable: true,
-    enabled: !shown,
-    // A form keeps the values with which it opened, so they must not come from the cache.
-    gcTime: 0,
-    meta: { isCostly: () => true },
-  });
-  const card = shown ?? (data && indexOverview(data).cardOf(winner));
-  if (!card) return error ? <ProblemNotice error={error} /> : <Skeleton h={120} />;
-  if (about === "quota") return <QuotaWordForm card={card} />;
+/** Changes the setting that wins a disagreement. */
+function WinnerForm({ card, found }: CardProps & { readonly found: Disagreement }) {
+  const { about, function: name = "print", freesOnlyThem } = found;
+  if (about === "quota") return <QuotaForm owner={card} />;
   if (about === "payer") return <PayerWordForm card={card} />;
   if (about === "price") return <ShareWordForm card={card} />;
   return (

@@ -1,25 +1,21 @@
 // Tests the overview of groups: the order of the cards, disagreements, and groups that cannot print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  buildGroupOverview,
-  type Cohort,
-  type GroupCard,
-  type GroupFacts,
-  type Obstacle,
-} from "../../../../daemon/domain/limits/group-overview.ts";
-import type { PriceName, PrinterName } from "../../../../daemon/domain/ids.ts";
+import type { GroupCard, GroupFacts } from "../../../../daemon/domain/limits/group-overview.ts";
+import type { PriceName } from "../../../../daemon/domain/ids.ts";
+import { finishAtOnce } from "../../../../daemon/domain/long-work.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { Unit } from "../../../../daemon/domain/people/organisational-unit.ts";
 import { limitsOf, type Quota } from "../../../../daemon/domain/limits/quota.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import { PersonKinds } from "../../../../daemon/state/person-kinds.ts";
+import { SampleSite } from "../../../../daemon/state/sample-site.ts";
+import { operator as by, createSchool } from "../school.ts";
+import { setPayer } from "./budget-fixtures.ts";
+import { addPerson, addPrinter, readCards, readWithPeople } from "./peopled-sites.ts";
 
 const group = (name: string, ...parents: string[]): Unit => ({ kind: "group", name, parents });
-const cohort = (people: number, groups: string[], obstacle?: Obstacle): Cohort => ({
-  people,
-  groups,
-  purse: "credit",
-  findObstacle: () => obstacle,
-});
+const cohort = (people: number, groups: string[], credit = 10_000) => ({ people, groups, credit });
 const quota = (name: string, pages: number, rest: Partial<Quota> = {}): Quota => ({
   owner: { kind: "group", name },
   limits: { pages },
@@ -27,27 +23,39 @@ const quota = (name: string, pages: number, rest: Partial<Quota> = {}): Quota =>
   zone: "UTC",
   ...rest,
 });
-const school: GroupFacts = {
+const school = {
   units: [group("Élèves"), group("Club", "eleves"), group("6e", "Élèves")],
-  cohorts: [
-    cohort(49, ["6e", "Élèves"]),
-    cohort(5, ["6e", "club", "Élèves"]),
-    cohort(13, ["Club", "ELEVES"]),
-    cohort(3, []),
-  ],
-  rights: {},
-  quotas: [],
-  payers: [],
-  rules: [],
-  prices: [],
-  printers: [{ name: "hall" as PrinterName }, { name: "cdi" as PrinterName, groups: ["Library"] }],
+  cohorts: [cohort(49, ["6e"]), cohort(5, ["6e", "club"]), cohort(13, ["Club", "ELEVES"]), cohort(2, [])],
 };
-function cardsOf(change: Partial<GroupFacts>): readonly GroupCard[] {
-  const work = buildGroupOverview({ ...school, ...change });
-  for (let step = work.next(); ; step = work.next()) if (step.done) return step.value.cards;
+type Change = Partial<GroupFacts & { cohorts: typeof school.cohorts }>;
+
+function buildSchool(change: Change) {
+  const {
+    units,
+    cohorts,
+    rights,
+    quotas = [],
+    payers = [],
+    prices = [],
+    rules = [],
+  } = { ...school, ...change };
+  const world = createSchool(money(0));
+  for (const name of ["cdi", "lab"]) addPrinter(world, name, { groups: ["Library"] });
+  for (const unit of units) world.must({ name: "set-unit", by, unit });
+  for (const { people, groups, credit } of cohorts)
+    for (let n = 0; n < people; n++) addPerson(world, `p${world.revision}`, { groups }, credit);
+  world.apply(new Map([[keys.rights, rights]]));
+  for (const quota of quotas) world.must({ name: "set-quota", by, quota });
+  for (const { owner, pays } of payers) setPayer(world, owner, { pays });
+  for (const profile of prices) world.must({ name: "set-price", by, profile });
+  world.must({ name: "set-rules", by, zone: "UTC", rules });
+  return readWithPeople(world);
 }
-const disagreementsOf = (change: Partial<GroupFacts>) =>
-  cardsOf(change).flatMap(({ disagreements }) => disagreements);
+const cardsOf = (change: Change): readonly GroupCard[] => readCards(buildSchool(change));
+const disagreementsOf = (change: Change) =>
+  cardsOf(change).flatMap(({ name, disagreements }) =>
+    disagreements.map((each) => ({ ...each, loser: name })),
+  );
 const color = (tick: boolean | "never") => ({ all: { "print-color": tick } });
 const clubLoses = {
   about: "right",
@@ -158,29 +166,26 @@ test("the group overview lists active print rules under their groups, and genera
 });
 
 test("a group is flagged as unable to print only if no member can, and its subgroups do not repeat the warning", () => {
-  const blocked = (cohorts: Cohort[]) =>
+  const blocked = (cohorts: typeof school.cohorts) =>
     cardsOf({ cohorts }).flatMap(({ name, obstacle }) => (obstacle ? [`${name} ${obstacle}`] : []));
-  const sixth = cohort(54, ["6e", "Élèves"], "credit");
+  const sixth = cohort(54, ["6e", "Élèves"], 0);
   assert.deepEqual(blocked([sixth, cohort(1, ["Club", "Élèves"])]), ["6e credit"]);
   assert.deepEqual(blocked([sixth, cohort(1, ["6e", "Élèves"])]), []);
   assert.deepEqual(blocked([sixth]), ["Élèves credit", "* credit"]);
 });
 
-test("with 100,000 people in 1,000 groups, the overview stops checking a group at its first member who can print", () => {
-  let checks = 0;
-  const findObstacle = (): undefined => void checks++;
-  const cohorts = Array.from({ length: 100_000 }, (_, n) => ({
-    ...cohort(1, [`g${n % 1000}`, `g${(n + 1) % 1000}`]),
-    findObstacle,
-  }));
-  const cards = cardsOf({ units: [], cohorts });
-  assert.deepEqual([cards.length, cards[0]?.people, checks], [1001, 200, 999]);
+test("people whom no setting tells apart share one decision, and other work has a turn between two decisions", () => {
+  const cohorts = Array.from({ length: 40 }, (_, n) => cohort(2, [`course ${n}`, n % 2 ? "6e" : "Club"]));
+  const site = new SampleSite(buildSchool({ cohorts, quotas: [quota("6e", 5), quota("Club", 9)] }));
+  let decisions = 0;
+  const kinds = new PersonKinds(site, () => ({ number: ++decisions }));
+  assert.deepEqual([...new Set(kinds.listCohorts("everywhere").map(() => decisions))], [0, 1, 2, 3]);
+  assert.deepEqual([finishAtOnce(kinds.listCohorts("everywhere")).length, decisions], [41, 3]);
 });
 
 test("the group overview shows how many printers each group may use, given its own, inherited and default permissions", () => {
-  const printers = [...school.printers, { name: "lab" as PrinterName, groups: ["Library"] }];
   const countsOf = (rights: GroupFacts["rights"]) =>
-    Object.fromEntries(cardsOf({ rights, printers }).map(({ name, openPrinters }) => [name, openPrinters]));
+    Object.fromEntries(cardsOf({ rights }).map(({ name, openPrinters }) => [name, openPrinters]));
   assert.deepEqual(countsOf({}), { Élèves: 3, "6e": 3, Club: 3, "*": 3 });
   assert.deepEqual(
     countsOf({
@@ -191,15 +196,4 @@ test("the group overview shows how many printers each group may use, given its o
     }),
     { Élèves: 2, "6e": 1, Club: 3, "*": 0 },
   );
-});
-
-test("computing the group overview yields to other work between sets of people", () => {
-  let judged = 0;
-  const findObstacle = (): Obstacle => {
-    judged += 1;
-    return "credit";
-  };
-  const cohorts = [...school.cohorts].map((each) => ({ ...each, findObstacle }));
-  const seen = new Set(buildGroupOverview({ ...school, cohorts }).map(() => judged));
-  assert.deepEqual([...seen].filter(Boolean), [1, 2, 3, 4]);
 });

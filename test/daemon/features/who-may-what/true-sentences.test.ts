@@ -1,0 +1,237 @@
+// Tests set-ups in which a setting and its effect differ: the card, the person's page, the portal and the home page
+// must tell the effect.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { z } from "zod";
+import type { UserId } from "../../../../daemon/domain/ids.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import type { TaskView } from "../../../../daemon/features/home/routes.ts";
+import type { MeView } from "../../../../daemon/features/people/routes/me.ts";
+import type { UserView } from "../../../../daemon/features/people/routes/users.ts";
+import type { routes } from "../../../../daemon/features/who-may-what/routes.ts";
+import {
+  describeException,
+  describeNextPages,
+  describePayer,
+  describeWinner,
+  quotaSentence,
+} from "../../../../daemon/words/print-terms.ts";
+import { type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+import { must } from "../../http/safeguards-fixture.ts";
+import { addPerson, printAs } from "../../state/limits/peopled-sites.ts";
+import { createWording } from "../../words/wording.ts";
+
+type Answer<Route extends keyof typeof routes> = z.output<(typeof routes)[Route]["answer"]>;
+type Step = readonly [route: string, body: object] | ((it: ServedBox) => unknown);
+
+const words = createWording("en");
+const person =
+  (login: string, change: object = {}, credit = 10_000): Step =>
+  ({ box }) =>
+    addPerson(box.world, login, { groups: ["G"], ...change }, credit);
+const [eve, poorEve, eveInD] = [person("eve"), person("eve", {}, 0), person("eve", { department: "D" })];
+const quota = (owner: string, body: object): Step => [`PUT /quotas/${owner}`, body];
+const payer = (group: string, pays: string, allowsCredit = true): Step => [
+  `PUT /payers/group/${group}`,
+  { pays, allowsCredit },
+];
+const right = (group: string, ticks: object): Step => [`PUT /rights/${group}`, { ticks }];
+const rule = (when: object, action: object): Step => ["PUT /rules", { rules: [{ id: "r", when, action }] }];
+const budget = (owner: string, unlimited = true): Step => [
+  `PATCH /budgets/${owner}`,
+  { pays: true, unlimited },
+];
+const classOfD: Step = ["PUT /groups/G", { department: "D" }];
+const insideP: Step = ["PUT /groups/G", { parents: ["P"] }];
+const till: Step = ["PUT /tills/desk", {}];
+const free = { do: "price", permille: 0 };
+const printTwo: Step = ({ box }) => assert.ok(!isRefusal(printAs(box.world, "eve" as UserId, { black: 2 })));
+
+/** Each set-up, with what the pages about the group G and about Eve must say. */
+const cases: Readonly<Record<string, readonly [readonly Step[], ...RegExp[]]>> = {
+  "a class's card names its department's quota": [
+    [budget("department/D"), quota("department/D", { pages: 5 }), classOfD, eveInD],
+    /prints on the budget “D”/,
+    /Quota shared in “D”: 5 pages a month, at most/,
+  ],
+  "an empty class's card says what its first member would get": [
+    [budget("department/D"), quota("department/D", { pages: 5 }), classOfD, person("eve", { groups: [] })],
+    /prints on the budget “D”/,
+    /Quota shared in “D”: 5 pages/,
+  ],
+  "an empty group's card keeps the payer that waits for a department": [
+    [payer("G", "department"), person("eve", { groups: [] })],
+    /prints on their department's budget/,
+    /losses: $/m,
+  ],
+  "an offer has no effect while a budget pays": [
+    [budget("department/D"), quota("group/G", { pages: 5, offered: true }), payer("G", "department"), eveInD],
+    /losses: quota for 1: a budget or the establishment already pays/,
+    /quotas: $/m,
+    /"isIdle":true/,
+    /page: D$/m,
+  ],
+  "offered pages are the way out of an empty budget": [
+    [
+      budget("department/D", false),
+      quota("group/G", { pages: 50, offered: true }),
+      person("eve", { department: "D" }, 0),
+    ],
+    /Can choose to print on their offered pages/,
+    /You still have offered pages. Possible with their offered pages/,
+    /portal: .*"pages":50/,
+  ],
+  "a member without a budget is said to pay from credit": [
+    [payer("G", "department", false), eve],
+    /prints on their own credit/,
+    /payer for 1: there is no budget, so credit pays/,
+  ],
+  "a member whose activity pays is counted and named": [
+    [payer("G", "establishment"), budget("activity/A"), person("max"), person("eve", { activities: ["A"] })],
+    /prints at the establishment's expense/,
+    /except eve: on the budget “A”/,
+  ],
+  "a raised quota says when it begins": [
+    [quota("group/G", { pages: 2 }), eve, printTwo, quota("group/G", { pages: 50 })],
+    /except eve: the new quota applies from 1 \w+ 20/,
+    /"limit":2,"nextLimit":50/,
+    /saved: .*"laterFrom":"20\d\d-\d\d-01"/,
+    /stopped by: quota/,
+  ],
+  "a card names the quota that its members have from another group": [
+    [quota("group/P", { pages: 5 }), person("eve", { groups: ["G", "P"] })],
+    /Quota of “P”: 5 pages a month/,
+  ],
+  "a small offer is said to win over a large cap": [
+    [
+      quota("group/G", { pages: 500 }),
+      quota("group/P", { pages: 2, offered: true }),
+      person("eve", { groups: ["G", "P"] }),
+    ],
+    /Quota of “P”: 2 pages a month, offered/,
+    /"offers":true/,
+  ],
+  "a class inside a group names its own budget": [
+    [
+      budget("department/D"),
+      ["PUT /groups/G", { department: "D", parents: ["P"] }],
+      eveInD,
+      person("max", { groups: ["P"] }),
+    ],
+    /prints on the budget “D”/,
+    /inherits: quotas,printers$/m,
+  ],
+  "a card names a department's offer": [
+    [quota("department/D", { pages: 3, offered: true }), person("eve", { department: "D" }, 0)],
+    /Quota shared in “D”: 3 pages a month, offered/,
+    /stopped by: nothing/,
+  ],
+  "the right to print for free is said everywhere": [
+    [right("G", { free: true }), eve],
+    /prints free of charge/,
+    /page: Free$/m,
+    /portal: .*"isFree":true/,
+  ],
+  "an offer of colour alone leaves black pages to credit": [
+    [quota("group/G", { color: 2, offered: true }), eve],
+    /prints on their own credit/,
+    /page: This person.*In colour: on their offered pages/,
+  ],
+  "a person whom a rule lets print for free needs no credit": [
+    [rule({ groups: ["G"] }, free), poorEve],
+    /stopped by: nothing/,
+    /warning: none/,
+    /home: $/m,
+  ],
+  "a rule that refuses everything is an obstacle": [
+    [rule({ departments: ["D"] }, { do: "refuse" }), classOfD, eveInD],
+    /stopped by: rule, at 0 printers/,
+    /warning: rule/,
+    /rules: r/,
+    /home: 1 rule/,
+  ],
+  "a rule that refuses one-sided pages is no obstacle": [
+    [rule({ twoSided: false }, { do: "refuse" }), eve],
+    /stopped by: nothing/,
+    /home: $/m,
+  ],
+  "a free rule for another group silences no warning": [
+    [rule({ groups: ["P"] }, free), budget("department/D", false), person("eve", { department: "D" }, 0)],
+    /warning: budget/,
+    /home: 1 budget/,
+  ],
+  "a quota below the price of a page is not called zero": [
+    [quota("group/G", { amount: 300 }), eve],
+    /home: 1 quota, the quota is too small for one page/,
+  ],
+  "settings that a parent overrules have no effect": [
+    [
+      insideP,
+      eve,
+      quota("group/G", { pages: 5 }),
+      quota("group/P", { pages: 100 }),
+      payer("G", "credit"),
+      payer("P", "establishment"),
+      right("G", { "print-color": true }),
+      right("P", { "print-color": "never" }),
+      ["PUT /prices/default", { groups: { G: 2000, P: 500 } }],
+    ],
+    ...["right", "quota", "payer", "price"].map((about) => new RegExp(`${about} for 1: “P” wins`)),
+    /prints at the establishment's expense/,
+  ],
+  "people who prepay and have no credit raise no alarm": [
+    [till, payer("G", "credit"), poorEve],
+    /warning: unpaid/,
+    /home: $/m,
+  ],
+  "people who are to prepay but cannot pay in anywhere raise an alarm": [
+    [payer("G", "credit"), poorEve],
+    /warning: credit/,
+    /home: 1 credit/,
+  ],
+};
+
+async function readPages(it: ServedBox): Promise<string[]> {
+  const read = async <T>(route: string, caller = it.socket): Promise<T> => (await must(caller, route)) as T;
+  const [card] = (await read<Answer<"GET /api/v1/limits/overview">>("GET /limits/overview?limit=0&include=G"))
+    .cards;
+  const { nextPages, printers } =
+    await read<Answer<"GET /api/v1/users/{login}/rights">>("GET /users/eve/rights");
+  const { standing } = await read<UserView>("GET /users/eve");
+  const { offered, isFree } = await read<MeView>("GET /me", await signInBrowser(it, "eve"));
+  const { tasks } = await read<{ tasks: TaskView[] }>(
+    "GET /inbox",
+    await signInBrowser(it, "odile", ["administrator"]),
+  );
+  const trial = await must(it.socket, "POST /limits/trial", { login: "eve", printer: "hall" });
+  assert.ok(card);
+  return [
+    `prints ${describePayer(words, card.terms.payer)}`,
+    `quotas: ${card.terms.quotas.map((each) => quotaSentence(words, each))}`,
+    `losses: ${card.losses.map((each) => `${each.about} for ${each.people}: ${describeWinner(words, each)}`)}`,
+    ...card.exceptions.map(
+      (each) => `except ${each.members?.map(({ name }) => name)}: ${describeException(words, each, 1)}`,
+    ),
+    `inherits: ${card.inherits}`,
+    `rules: ${card.rules}`,
+    `warning: ${card.obstacle ?? (card.isUnpaid ? "unpaid" : "none")} ${JSON.stringify(card.disagreements)}`,
+    `page: ${describeNextPages(words, nextPages).join(" · ")}`,
+    `stopped by: ${standing?.obstacle ?? "nothing"}, at ${printers.print} printers`,
+    JSON.stringify(await read("GET /quotas/user/eve")),
+    `portal: ${JSON.stringify({ offered, isFree })}`,
+    `home: ${tasks.flatMap((task) => (task.kind === "blocked" ? `${task.people} ${task.obstacle}, ${words.say(`home.blocked.${task.obstacle}`)}` : []))}`,
+    `trial: ${trial["sentence"]} ${trial["summary"]}`,
+  ];
+}
+
+for (const [name, [steps, ...expected]] of Object.entries(cases))
+  test(name, async () => {
+    await using it = await startFurnishedApi();
+    await must(it.socket, "PUT /departments/D", {});
+    let saved = await must(it.socket, "PUT /queues/pages", { mode: "pull", printers: ["hall"] });
+    for (const step of steps)
+      if (typeof step === "function") step(it);
+      else saved = await must(it.socket, ...step);
+    const pages = [...(await readPages(it)), `saved: ${JSON.stringify(saved)}`].join("\n");
+    for (const pattern of expected) assert.match(pages, pattern);
+  });

@@ -1,0 +1,25 @@
+// Fetches one group's card, which then names the members that it counts.
+import { Skeleton } from "@mantine/core";
+import type { ReactNode } from "react";
+import { useApi } from "../../../shared/queries.ts";
+import { ProblemNotice } from "../../../shared/states.tsx";
+import { type Card, indexOverview } from "./overview.ts";
+
+export function FetchedCard({
+  name,
+  show,
+}: {
+  readonly name: string;
+  readonly show: (card: Card) => ReactNode;
+}) {
+  const { data, error } = useApi("GET /api/v1/limits/overview", {
+    query: { limit: 0, include: name },
+    isAbortable: true,
+    // A form keeps the values with which it opened, so they must not come from the cache.
+    gcTime: 0,
+    meta: { isCostly: () => true },
+  });
+  const card = data && indexOverview(data).cardOf(name);
+  if (card) return show(card);
+  return error ? <ProblemNotice error={error} /> : <Skeleton h={120} />;
+}

@@ -1,0 +1,82 @@
+// The form that sets the quota of a person, a group, a department or an activity, or one part of it.
+import { SimpleGrid } from "@mantine/core";
+import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
+import { callApi } from "../../shared/api.ts";
+import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { MoneyInput } from "../../shared/money-input.tsx";
+import { omitUndefined } from "../../shared/omit-undefined.ts";
+import { useWords } from "../../shared/words.tsx";
+import { CountInput } from "../parts/count-input.tsx";
+import { RadioField } from "../parts/radio-field.tsx";
+import { useAsOpened, WordForm } from "./cards/sentence.tsx";
+
+export const quotaSpans = ["day", "week", "month", "term", "year"] as const;
+
+/** `cap`: the quota offers nothing. The other choices say what happens beyond what it offers. */
+const whoPaysChoices = ["cap", "refuse", "credit"] as const;
+type WhoPays = (typeof whoPaysChoices)[number];
+
+export type QuotaPart = "limits" | "span" | "offer";
+
+interface FormProps {
+  /** A group, unless it has another `kind`. */
+  readonly owner: { readonly kind?: QuotaView["kind"]; readonly name: string; readonly quota?: QuotaView };
+  /** The only part that the form shows. */
+  readonly part?: QuotaPart;
+  /** Set to begin with a quota that offers its pages. */
+  readonly offers?: boolean;
+}
+
+export function QuotaForm({ owner, part, offers }: FormProps) {
+  const { say } = useWords();
+  const quota = useAsOpened(owner.quota);
+  const shows = (each: QuotaPart): boolean => part === undefined || part === each;
+  const form = useFields({
+    limits: { pages: quota?.pages, color: quota?.color, amount: quota?.amount },
+    sheets: quota?.sheets ?? false,
+    span: quota?.span ?? "month",
+    pays: (quota?.beyond ?? (offers ? "credit" : "cap")) as WhoPays,
+    now: shows("limits"),
+  });
+  const { limits, sheets, span, pays, now } = form.values;
+  const params = { kind: owner.kind ?? "group", name: quota?.name ?? owner.name } as const;
+  const offer = pays === "cap" ? {} : { offered: true, beyond: pays };
+  const body = { ...omitUndefined(limits), sheets, span, now, ...offer, version: quota?.version ?? 0 };
+  const isEmpty = Object.values(limits).every((limit) => limit === undefined);
+  return (
+    <WordForm
+      save={isEmpty ? undefined : () => callApi("PUT /api/v1/quotas/{kind}/{name}", { params, body })}
+      remove={
+        quota && shows("limits")
+          ? () => callApi("DELETE /api/v1/quotas/{kind}/{name}", { params })
+          : undefined
+      }
+    >
+      {shows("limits") && (
+        <>
+          <SimpleGrid cols={2} spacing="xs">
+            {(["pages", "color"] as const).map((unit) => (
+              <CountInput key={unit} label={say(`quota.${unit}`)} value={limits[unit]} change={(n) => form.setFieldValue(`limits.${unit}`, n)} />
+            ))}
+          </SimpleGrid>
+          <MoneyInput
+            label={say("quota.amount")}
+            {...omitUndefined({ first: quota?.amount })}
+            onAmount={(amount) => form.setFieldValue("limits.amount", amount)}
+          />
+          <SwitchField label={say("quota.sheets")} {...form.bind("sheets")} />
+          {quota && <SwitchField label={say("quota.now")} {...form.bind("now")} />}
+        </>
+      )}
+      {shows("span") && (
+        <NativeSelectField
+          label={say("quota.span")}
+          {...form.bind("span")}
+          data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+        />
+      )}
+      {shows("offer") && <RadioField label={say("quota.pays")} values={whoPaysChoices} labelOf={(each) => say(`quota.pays.${each}`)} {...form.bind("pays")} />}
+    </WordForm>
+  );
+}
