@@ -42,7 +42,6 @@ export interface IndexedPerson {
   readonly belonging: object;
   /** Their credit with what is lent to boxes, or a huge number if it has no limit. */
   readonly funds: number;
-  readonly guest?: boolean;
 }
 
 export interface PeopleQuery {

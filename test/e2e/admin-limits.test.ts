@@ -5,7 +5,7 @@ import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { openConsole, openConsolePage } from "./console.ts";
+import { openConsole, openConsolePage, openLimitTable } from "./console.ts";
 import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
 import { editFact } from "./records.ts";
@@ -23,14 +23,12 @@ test("a quota, a right and a print rule set in the console apply to the next pri
     assertAccessible: accessible,
   } = await openConsole(t, box, {}, "/admin/accounts/amelie?tab=limits");
   await editFact(page, "Son propre quota");
-  const quota = page
-    .getByRole("region", { name: "Quota" })
-    .or(page.locator("section", { hasText: "Fixer le quota" }));
+  const quota = page.locator("#quota");
   await quota.getByLabel("Pages", { exact: true }).last().fill("5");
-  await page.getByRole("button", { name: "Fixer le quota" }).click();
+  await quota.getByRole("button", { name: "Enregistrer" }).click();
   await page.getByText("Reste 5 sur 5").waitFor();
   await picture("admin-quota");
-  await openConsolePage(page, "Qui peut quoi", "Droits");
+  await openLimitTable(page, "Droits d'accès");
   await page.getByRole("button", { name: /^Tous les autres · Impression couleur/ }).click();
   await page.getByRole("button", { name: "Tous les autres · Impression couleur : Autorisé" }).click();
   await page.getByRole("button", { name: "Tous les autres · Impression couleur : Non autorisé" }).waitFor();

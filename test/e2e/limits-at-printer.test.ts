@@ -8,7 +8,7 @@ import { domainOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.t
 import { needs } from "../setup/tools.ts";
 import { printJob, type TestBox } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { openConsole, openConsolePage } from "./console.ts";
+import { openConsole, openLimitTable } from "./console.ts";
 import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
@@ -41,7 +41,7 @@ test("a printer group is set on a printer's page and given rights in the rights 
   await picture("admin-printer-rights-phone");
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.keyboard.press("Escape");
-  await openConsolePage(page, "Qui peut quoi", "Droits");
+  await openLimitTable(page, "Droits d'accès");
   await page.getByRole("button", { name: /^élèves · Impression couleur/ }).waitFor();
   await page.getByRole("combobox", { name: "Imprimante", exact: true }).click();
   await page.getByRole("option", { name: "Premier étage" }).click();

@@ -57,7 +57,7 @@ test("free pages set in the console replace the price in the portal and at the t
   const form = admin.page.locator("#quota");
   await form.getByLabel("Pages", { exact: true }).last().fill("5");
   await form.getByLabel("Offert. Au-delà du quota, la personne paie").check();
-  await form.getByRole("button", { name: "Fixer le quota" }).click();
+  await form.getByRole("button", { name: "Enregistrer" }).click();
   await form.getByText("Au-delà, le crédit paie").waitFor();
   await admin.picture("admin-offered");
   await admin.assertAccessible();

@@ -5,7 +5,7 @@ import type { Locator, Page } from "playwright-core";
 import { needs } from "../setup/tools.ts";
 import type { TestBox } from "./box-process.ts";
 import { openBrowser, openWindow, password, signInDirectly, browserTestMs as timeout } from "./browser.ts";
-import { openConsole, openConsolePage } from "./console.ts";
+import { openConsole, openConsolePage, openLimitTable } from "./console.ts";
 import { startHall } from "./hall.ts";
 
 const skip = needs("window");
@@ -79,6 +79,8 @@ test("a class's ban on colour overrides a club's permission, as a dry run for a 
   await reads(sixth, "6e : jamais de couleur.");
   await sixth.locator(":focus").waitFor();
   await reads(club, "Désaccord avec « 6e » pour 1 personne.");
+  await reads(club, "Sans effet : « 6e » l'emporte.");
+  await reads(club.locator("s"), "Chaque membre a droit à la couleur.");
   const body = { login: "lina", printer: "hall", pages: 4, colorPages: 4 };
   assert.equal((await box.client.call("POST /api/v1/limits/trial", { body })).code, "right-missing");
   await trial.getByRole("heading", { name: "Refusé en couleur" }).waitFor();
@@ -97,9 +99,9 @@ test("a class's ban on colour overrides a club's permission, as a dry run for a 
   const verdictOf = async (login: string) =>
     (await box.client.call("POST /api/v1/limits/trial", { body: { ...body, login } })).verdict;
   assert.deepEqual([await verdictOf("lina"), await verdictOf("noe")], ["allowed", "refused"]);
-  await openConsolePage(page, "Droits");
+  await openLimitTable(page, "Droits d'accès");
   await page.getByRole("button", { name: "6e · Impression couleur : Non autorisé" }).waitFor();
-  await openConsolePage(page, "Quotas");
+  await openLimitTable(page, "Quotas");
   await page.getByText("100 pages et 20 pages en couleur par mois").waitFor();
   await picture("who-may-what-quotas");
 });
@@ -209,10 +211,9 @@ test("a printer denied to a class on the rights overview page is refused to that
   });
   assert.match(unqueued.summary, /in no queue/);
 
-  await openConsolePage(page, "Exceptions");
   await reads(main, "Tout le monde suit ses groupes.");
   await press(main, "Ajouter une exception");
-  await main.getByRole("combobox", { name: "Personne", exact: true }).fill("Véra");
+  await main.locator("#exceptions").getByRole("combobox", { name: "Personne", exact: true }).fill("Véra");
   await page.getByRole("option", { name: "Véra Blanc (vera)", exact: true }).click();
   const vera = cardOf(page, "Véra Blanc");
   await press(vera.getByRole("paragraph").filter({ hasText: "Imprime" }), "comme ses groupes");
@@ -226,6 +227,10 @@ test("a printer denied to a class on the rights overview page is refused to that
   await reads(vera, "Quota : 30 pages par mois, au plus.");
   await page.reload();
   await reads(vera, "Quota : 30 pages par mois, au plus.");
+  await box.client.call("PUT /api/v1/payers/{kind}/{name}", { params: { kind: "user", name: "noe" }, body: { pays: "establishment" } });
+  await page.reload();
+  await press(cardOf(page, "Élèves").getByText("Sauf 1 personne : aux frais de l'établissement."), "1 personne");
+  await form.getByRole("link", { name: "Noé Garcin" }).waitFor();
   await picture("who-may-what-exceptions");
   await assertAccessible();
 

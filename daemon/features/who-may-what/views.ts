@@ -46,10 +46,7 @@ export function toSavedQuotaView(core: Core, quota: Quota): QuotaView & { laterF
   return { ...toQuotaView(core, quota), ...(isLater ? { laterFrom: next } : {}) };
 }
 
-/**
- * Lists quota balances for the API, with names in place of the ids of owners and boxes. Unless an activity is
- * `chosen`, a person has those of their next page.
- */
+/** Lists an owner's quota balances. Unless an activity is `chosen`, a person has those of their next page. */
 export function listQuotaLineViews(core: Core, of: QuotaOwner, chosen?: string): QuotaLineView[] {
   const isUsual = of.kind === "user" && chosen === undefined;
   const next = isUsual ? core.accounting.query({ name: "next-pages", user: of.name as UserId }) : undefined;
@@ -59,11 +56,15 @@ export function listQuotaLineViews(core: Core, of: QuotaOwner, chosen?: string):
     owner: of,
     ...defined({ activity: chosen ?? next?.activity }),
   });
+  return toQuotaLineViews(core, lines).map((line) => (line.beyond && isIdle ? { ...line, isIdle } : line));
+}
+
+/** Converts quota balances for the API, replacing the ids of owners and boxes with names. */
+export function toQuotaLineViews(core: Core, lines: readonly QuotaLine[]): QuotaLineView[] {
   return lines.map(({ owner, aside, ...line }) => ({
     ...toDisplayOwner(core, owner),
     ...line,
     ...(line.beyond ? { offered: true as const } : {}),
-    ...(line.beyond && isIdle ? { isIdle } : {}),
     aside: aside.map(({ box, amount }) => ({
       box: core.accounting.query({ name: "boxes" }).find(({ id }) => id === box)?.name ?? box,
       amount,

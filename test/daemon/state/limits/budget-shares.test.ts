@@ -124,7 +124,7 @@ test("explanations and lists know the share, and offer own credit only where it 
   const state = readerOf(world);
   const person = partial<IndexedPerson>({
     id: amelie,
-    guest: false,
+    login: "amelie",
     belonging: partial({}),
     funds: money(10_000),
   });

@@ -179,7 +179,7 @@ test("people whom no setting tells apart share one decision, and other work has 
   const site = new SampleSite(buildSchool({ cohorts, quotas: [quota("6e", 5), quota("Club", 9)] }));
   let decisions = 0;
   const kinds = new PersonKinds(site, () => ({ number: ++decisions }));
-  assert.deepEqual([...new Set(kinds.listCohorts("everywhere").map(() => decisions))], [0, 1, 2, 3]);
+  assert.deepEqual([...new Set(kinds.listCohorts("everywhere").map(() => decisions))], [0, 1, 2]);
   assert.deepEqual([finishAtOnce(kinds.listCohorts("everywhere")).length, decisions], [41, 3]);
 });
 
