@@ -104,7 +104,13 @@ function measurePeopleFilter(): Figure {
       groups: ["pupils", `class ${n % 3_000}`],
     };
     users.set(`/q/user/u${n}`, JSON.stringify(person));
-    index.put(person, n % 10 === 0 ? undefined : JSON.parse(account ?? ""));
+    const credit = {
+      ...JSON.parse(account ?? ""),
+      id: userAccount(person.id),
+      ...(n % 10 === 0 && { balance: 0 }),
+    };
+    users.set(keys.account(credit.id), JSON.stringify(credit));
+    index.put(person, credit);
     return (quota ?? "").replace(amelie, `u${n}`);
   });
   index.prepare("login");
@@ -137,8 +143,11 @@ function addRightsAndPrinters(world: World): void {
   const put = (key: string, value: unknown) => world.records.set(key, { value, revision: world.revision });
   for (let n = 0; n < 200; n++)
     put(`/q/printer/p${n}`, { ...(world.get(keys.printer(hall)) as object), name: `p${n}` });
-  const rowOf = (n: number) => ({ all: { print: true }, printers: { [`p${n % 200}`]: { print: false } } });
-  put(keys.rights, Object.fromEntries(Array.from({ length: 1_000 }, (_, n) => [`class ${n}`, rowOf(n)])));
+  for (let n = 0; n < 1_000; n++) {
+    const right = { name: "set-right", by: operator, group: `class ${n}` } as const;
+    world.must({ ...right, ticks: { print: true } });
+    world.must({ ...right, ticks: { print: false }, printer: `p${n % 200}` as typeof hall });
+  }
 }
 
 function createSchoolWithRules(): World {

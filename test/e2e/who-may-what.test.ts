@@ -227,9 +227,15 @@ test("a printer denied to a class on the rights overview page is refused to that
   await reads(vera, "Quota : 30 pages par mois, au plus.");
   await page.reload();
   await reads(vera, "Quota : 30 pages par mois, au plus.");
-  await box.client.call("PUT /api/v1/payers/{kind}/{name}", { params: { kind: "user", name: "noe" }, body: { pays: "establishment" } });
+  await box.client.call("PUT /api/v1/payers/{kind}/{name}", {
+    params: { kind: "user", name: "noe" },
+    body: { pays: "establishment" },
+  });
   await page.reload();
-  await press(cardOf(page, "Élèves").getByText("Sauf 1 personne : aux frais de l'établissement."), "1 personne");
+  await press(
+    cardOf(page, "Élèves").getByText("Sauf 1 personne : aux frais de l'établissement."),
+    "1 personne",
+  );
   await form.getByRole("link", { name: "Noé Garcin" }).waitFor();
   await picture("who-may-what-exceptions");
   await assertAccessible();

@@ -10,7 +10,13 @@ import {
 import { defined } from "../../domain/defined.ts";
 import type { UserId } from "../../domain/ids.ts";
 import type { RuleBook } from "../../domain/limits/print-rule.ts";
-import { type Quota, type QuotaLine, type QuotaOwner, quotaUnits, spanAt } from "../../domain/limits/quota.ts";
+import {
+  type Quota,
+  type QuotaLine,
+  type QuotaOwner,
+  quotaUnits,
+  spanAt,
+} from "../../domain/limits/quota.ts";
 import { byNameOf, findNameByLogin } from "../../http/person-names.ts";
 import type { Language } from "../../words/index.ts";
 import type { QuotaLineView, QuotaView } from "./routes/quotas.ts";

@@ -57,7 +57,12 @@ export function QuotaForm({ owner, part, offers }: FormProps) {
         <>
           <SimpleGrid cols={2} spacing="xs">
             {(["pages", "color"] as const).map((unit) => (
-              <CountInput key={unit} label={say(`quota.${unit}`)} value={limits[unit]} change={(n) => form.setFieldValue(`limits.${unit}`, n)} />
+              <CountInput
+                key={unit}
+                label={say(`quota.${unit}`)}
+                value={limits[unit]}
+                change={(n) => form.setFieldValue(`limits.${unit}`, n)}
+              />
             ))}
           </SimpleGrid>
           <MoneyInput
@@ -76,7 +81,14 @@ export function QuotaForm({ owner, part, offers }: FormProps) {
           data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
         />
       )}
-      {shows("offer") && <RadioField label={say("quota.pays")} values={whoPaysChoices} labelOf={(each) => say(`quota.pays.${each}`)} {...form.bind("pays")} />}
+      {shows("offer") && (
+        <RadioField
+          label={say("quota.pays")}
+          values={whoPaysChoices}
+          labelOf={(each) => say(`quota.pays.${each}`)}
+          {...form.bind("pays")}
+        />
+      )}
     </WordForm>
   );
 }
