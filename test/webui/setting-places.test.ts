@@ -195,7 +195,7 @@ const firstResults: Readonly<Record<string, string>> = {
   certificate: "certificat, https",
   security: "rgpd, gdpr, compte bloqué, locked",
   "cash-desk": "espèces, caisse, cash, reçu, chèque, receipt",
-  copiers: "photocopies",
+  devices: "photocopies",
   system: "mises à jour, updates",
   "settings?settings=guests": "invités, visitors",
   "sign-in?settings=sign-in&setting=people.secondFactor": "double authentification, 2FA",
@@ -212,8 +212,8 @@ test("everyday search words rank the right page, setting or action first, in bot
   assert.deepEqual(wrong, []);
 });
 
-test("searching the console for `badge` also finds the terminals page, and for `mot de passe` the sign-in and lockout pages", () => {
-  assert.ok(find("badge").includes("terminals"));
+test("searching the console for `badge` also finds the devices page, and for `mot de passe` the sign-in and lockout pages", () => {
+  assert.ok(find("badge").includes("devices"));
   for (const page of ["sign-in", "security"]) assert.ok(find("mot de passe").includes(page), page);
 });
 

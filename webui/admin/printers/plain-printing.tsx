@@ -14,19 +14,17 @@ export function PlainPrinting() {
   if (!data?.tls) return null;
   const { open, senders } = data;
   return (
-    <Box mt="lg">
-      <Section title={say("plain.title")} id="plain">
-        <Text>{say(open ? "plain.open" : "plain.closed")}</Text>
-        <Text>{say(senders.length === 0 ? "plain.none" : "plain.since", { since: when(data.since) })}</Text>
-        {senders.length > 0 && <SenderTable senders={senders} />}
-        <Allowed to="settings.change">
-          <Hint>
-            {open && say("plain.close.hint")}
-            <SettingLink after="plain.close.hint" />
-          </Hint>
-        </Allowed>
-      </Section>
-    </Box>
+    <Section title={say("plain.title")} id="plain">
+      <Text>{say(open ? "plain.open" : "plain.closed")}</Text>
+      <Text>{say(senders.length === 0 ? "plain.none" : "plain.since", { since: when(data.since) })}</Text>
+      {senders.length > 0 && <SenderTable senders={senders} />}
+      <Allowed to="settings.change">
+        <Hint>
+          {open && say("plain.close.hint")}
+          <SettingLink after="plain.close.hint" />
+        </Hint>
+      </Allowed>
+    </Section>
   );
 }
 

@@ -1,5 +1,5 @@
 // Assigns printers to sites: the site field of the printer form, and the printer list on a site's page.
-import { Anchor, Group, Select, Table, Text } from "@mantine/core";
+import { Anchor, Group, Select, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
@@ -48,22 +48,14 @@ export function SitePrinters({ unit }: { readonly unit: UnitView }) {
   return (
     <Section title={say("admin.page.printers")}>
       {printers && sitePrinters.length === 0 && <Text>{say("site.printers.none")}</Text>}
-      {sitePrinters.length > 0 && (
-        <Table>
-          <Table.Tbody>
-            {sitePrinters.map(({ name, makeModel = "" }) => (
-              <Table.Tr key={name}>
-                <Table.Td>
-                  <Anchor component={Link} href={printerUrl(name)} fw={550}>
-                    {printerName(name)}
-                  </Anchor>
-                </Table.Td>
-                <Table.Td>{makeModel}</Table.Td>
-              </Table.Tr>
-            ))}
-          </Table.Tbody>
-        </Table>
-      )}
+      {sitePrinters.map(({ name, makeModel }) => (
+        <Group key={name}>
+          <Anchor component={Link} href={printerUrl(name)} fw={550}>
+            {printerName(name)}
+          </Anchor>
+          {makeModel}
+        </Group>
+      ))}
       <Allowed to="printers.change">
         <AddPrinterSelect
           unit={unit}
@@ -88,18 +80,12 @@ function AddPrinterSelect({
   readonly others: readonly PrinterView[];
 }) {
   const { say, printerName } = useWords();
-  const { mutate, error, isPending } = useAction(
-    async (printer: PrinterView) => {
-      await moveToSite(printer, unit.name);
-      return printer;
-    },
-    {
-      toast: (printer) => ({
-        sentence: say("site.printer.added", { printer: printerName(printer.name), site: unitTitle(unit) }),
-        undo: () => moveToSite(printer, printer.site ?? ""),
-      }),
-    },
-  );
+  const { mutate, error, isPending } = useAction((printer: PrinterView) => moveToSite(printer, unit.name), {
+    toast: (_, printer) => ({
+      sentence: say("site.printer.added", { printer: printerName(printer.name), site: unitTitle(unit) }),
+      undo: () => moveToSite(printer, printer.site ?? ""),
+    }),
+  });
   if (others.length === 0) return null;
   return (
     <>

@@ -90,11 +90,13 @@ function buildColumns({
 }: ColumnContext): Column<PrinterView>[] {
   const { say, money, language } = words;
   const costOf = ({ price }: PrinterView): PriceView | undefined => prices.find(({ name }) => name === price);
-  const namesOf = (items: readonly (QueueView | TerminalView)[], { name }: PrinterView): string =>
-    items
-      .filter(({ printers }) => printers.includes(name))
-      .map((item) => ("title" in item ? item.title : undefined) ?? item.name)
-      .join(", ");
+  const listFor =
+    <Item extends QueueView | TerminalView>(
+      items: readonly Item[],
+      labelsOf: (item: Item) => string | string[],
+    ) =>
+    ({ name }: PrinterView): string =>
+      [...new Set(items.filter(({ printers }) => printers.includes(name)).flatMap(labelsOf))].join(", ");
   const reasonsOf = ({ alerts: [alert] = [] }: PrinterView): string =>
     alert && alert.cause !== "supply" ? describeStopReasons(words, alert) : "";
   // The columns needed for a daily check come first, because a desktop screen shows only about half of the
@@ -162,31 +164,19 @@ function buildColumns({
       key: "spool",
       seldom: true,
       head: say("admin.printer.spool"),
-      text: ({ name }) =>
-        [
-          ...new Set(
-            queues.filter(({ printers }) => printers.includes(name)).map(({ mode }) => say(`mode.${mode}`)),
-          ),
-        ].join(", "),
+      text: listFor(queues, ({ mode }) => say(`mode.${mode}`)),
     },
-    { key: "queues", head: say("admin.printer.queues"), text: (printer) => namesOf(queues, printer) },
     {
-      key: "terminals",
-      head: say("admin.printer.terminals"),
-      text: (printer) => namesOf(terminals, printer),
+      key: "queues",
+      head: say("admin.printer.queues"),
+      text: listFor(queues, ({ name, title = name }) => title),
     },
+    { key: "terminals", head: say("admin.printer.terminals"), text: listFor(terminals, ({ name }) => name) },
     {
       key: "terminal-kind",
       seldom: true,
       head: say("admin.printer.terminal-kind"),
-      text: ({ name }) =>
-        [
-          ...new Set(
-            terminals
-              .filter(({ printers }) => printers.includes(name))
-              .flatMap((item) => listTerminalDevices(words, item)),
-          ),
-        ].join(", "),
+      text: listFor(terminals, (terminal) => listTerminalDevices(words, terminal)),
     },
     { key: "computer", seldom: true, head: say("admin.printer.computer"), text: () => computer },
     { key: "uri", seldom: true, head: say("admin.printer.uri") },

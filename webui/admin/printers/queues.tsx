@@ -1,8 +1,6 @@
 // Queues page: lists the queues with their modes and the URIs that users print to.
-import { Anchor, Group, Stack, Text } from "@mantine/core";
-import { IconAlertTriangle, IconCircleCheck } from "@tabler/icons-react";
+import { Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { AddButton } from "../../shared/buttons.tsx";
@@ -11,7 +9,7 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
-import { type Column, DataTable } from "../../shared/table.tsx";
+import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, AsideButton, type AsideControls, useAside } from "../parts/drawer.tsx";
@@ -57,12 +55,14 @@ export function QueuesPage() {
         keyOf={({ name }) => name}
         empty={{ title: say("admin.queues.none"), hint: say("admin.queues.none.hint") }}
       />
-      <Allowed to="jobs.see">
-        <PlainPrinting />
-      </Allowed>
-      <Allowed to="queues.change">
-        <PrintServers />
-      </Allowed>
+      <Stack mt="lg">
+        <Allowed to="jobs.see">
+          <PlainPrinting />
+        </Allowed>
+        <Allowed to="queues.change">
+          <PrintServers />
+        </Allowed>
+      </Stack>
       <Aside title={say("admin.queues.add")} opened={aside.adding} close={aside.close}>
         {queues && <QueueForm first={mayMakeDefault && queues.length === 0} done={aside.close} />}
       </Aside>
@@ -125,14 +125,9 @@ function ZoneCheck() {
       <ProblemNotice error={check.error} />
       <Stack gap={4} role="status">
         {check.data?.lines.map(({ ok, sentence }) => (
-          <Group key={sentence} gap="xs" wrap="nowrap" align="flex-start">
-            {ok ? (
-              <IconCircleCheck size={20} color="green" aria-hidden />
-            ) : (
-              <IconAlertTriangle size={20} color="red" aria-hidden />
-            )}
-            <Text flex={1}>{sentence}</Text>
-          </Group>
+          <StatusBadge key={sentence} tone={ok ? "ready" : "needs"}>
+            {sentence}
+          </StatusBadge>
         ))}
       </Stack>
     </Form>
@@ -149,9 +144,7 @@ function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Colu
         isDefault ? `${title} (${say("admin.queue.default")})` : title,
       show: ({ name, title = name, default: isDefault, closed, paused }) => (
         <Group gap="xs">
-          <Anchor component={Link} href={addressOf(name)} fw={550}>
-            {title}
-          </Anchor>
+          <RowLink to={addressOf(name)}>{title}</RowLink>{" "}
           {isDefault && <Hint>{say("admin.queue.default")}</Hint>}
           {(closed || paused) && (
             <StatusBadge tone="waiting">
