@@ -27,7 +27,7 @@ test("price changes scheduled for the same day are merged, and scheduling anothe
     await page.getByLabel("À partir du", { exact: true }).fill(day);
   };
   const save = async (): Promise<void> => {
-    await page.getByRole("button", { name: "Enregistrer" }).click();
+    await page.getByRole("dialog").getByRole("button", { name: "Enregistrer" }).click();
     await page.getByRole("dialog").waitFor({ state: "detached" });
   };
   await later("La page en noir, A4", "0,06", `${year}-01-01`);
