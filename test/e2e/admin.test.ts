@@ -69,7 +69,7 @@ test("the console sets up a printer, a queue and a terminal with its screen on a
   await openConsolePage(page, "Appareils", "Imprimantes");
   await page.getByRole("cell", { name: /0,05 € \/ 0,20 €/ }).waitFor();
 
-  await openConsolePage(page, "Files");
+  await page.goto(new URL("/admin/queues", box.ready.http).href);
   await page.getByRole("button", { name: "Ajouter une file" }).click();
   await page.getByLabel("Nom", { exact: true }).fill("ecole");
   await page.getByRole("combobox", { name: "Imprimantes" }).click();
