@@ -5,7 +5,7 @@ import { buildCalibrationPdf } from "../../daemon/printing/printers/calibration.
 import { needs } from "../setup/tools.ts";
 import { printJob } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
-import { openConsole, openConsolePage, openLimitTable } from "./console.ts";
+import { openConsole, openLimitTable } from "./console.ts";
 import { startHall, waitForEndedJobs, waitForPricedJobs } from "./hall.ts";
 import { openPortalAsAmelie, tab } from "./portal-person.ts";
 import { editFact } from "./records.ts";
@@ -34,7 +34,7 @@ test("a quota, a right and a print rule set in the console apply to the next pri
   await page.getByRole("button", { name: "Tous les autres · Impression couleur : Non autorisé" }).waitFor();
   await picture("admin-rights");
   await accessible();
-  await openConsolePage(page, "Qui peut quoi", "Règles");
+  await openLimitTable(page, "Règles");
   await page.getByRole("button", { name: "Ajouter une règle" }).click();
   const form = page.getByRole("dialog");
   await form.getByLabel("Plus de pages que", { exact: true }).fill("1");

@@ -87,6 +87,9 @@ export function CardsPage() {
               <Menu.Item component={Link} href="/admin/quotas">
                 {say("admin.page.quotas")}
               </Menu.Item>
+              <Menu.Item component={Link} href="/admin/rules">
+                {say("menu.rules")}
+              </Menu.Item>
             </MoreMenu>
           </Allowed>
         )}

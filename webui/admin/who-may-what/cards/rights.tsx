@@ -76,12 +76,13 @@ export function RightSentences({ card }: CardProps) {
   });
 }
 
-/** Says at how many printers a group may print, unless that is so for its first parent too, or for all printers. */
+/** Says at how many printers a group may print, if it sets that right or differs from its first parent. */
 export function PrintersSentence({ card }: CardProps) {
   const { say } = useWords();
   const { printers } = useOverview();
   const n = card.terms.printers;
-  if (card.parents.length > 0 ? card.inherits.includes("printers") : n === printers.length) return null;
+  const isUsual = card.parents.length > 0 ? card.inherits.includes("printers") : n === printers.length;
+  if (isUsual && marks.every((mark) => listPlaces(card, "print", mark).length === 0)) return null;
   const label = say("may.printers.some", { n, total: printers.length });
   const word = (
     <Word about="printers" of={card.title} label={label}>
