@@ -150,10 +150,10 @@ export function createRandomSite(pick: Pick): RandomSite {
     activities: pick<string[]>([], [], [], ["play"], ["play", "trip"]),
     ...pick({}, { department: "arts" }, { department: "maths" }),
   });
-  // People with the same units show whether one person's answer is wrongly given to another.
+  // People with the same units, or nearly, show whether one person's answer is wrongly given to another.
   const common = drawUnits();
   const people = ["ann", "bob", "eve", "max"].map((login) =>
-    addPerson(world, login, pick(common, drawUnits()), pick(0, 0, 300, 600, 900_000)),
+    addPerson(world, login, { ...common, ...pick({}, { groups: drawUnits().groups }, { groups: drawUnits().groups }, drawUnits()) }, pick(0, 0, 300, 600, 900_000)),
   );
   const site = { world, printers, people: [amelie, ...people] };
   setRandomPayers(site, pick);
