@@ -145,7 +145,7 @@ test("the console edits a user's fields in place, lends a card and issues a gues
   const slip = await page.getByRole("article").textContent();
   const [login = "", code = ""] = [/invite-\d{5}/.exec(slip ?? "")?.[0], /\d{8}/.exec(slip ?? "")?.[0]];
   await page.getByRole("dialog").getByRole("button", { name: "Fermer" }).click();
-  await page.getByText("Invités", { exact: true }).click();
+  await page.getByRole("radiogroup").getByText("Invités", { exact: true }).click();
   await page.getByRole("link", { name: "Ada King" }).waitFor();
   const session = await fetch(new URL("/api/v1/session", box.ready.http), {
     method: "POST",

@@ -53,7 +53,10 @@ export async function openConsolePage(page: Page, ...names: readonly [string, ..
 }
 
 /** Opens the table of rights, quotas or rules, from the menu of the groups' cards. */
-export async function openLimitTable(page: Page, name: "Droits d'accès" | "Quotas" | "Règles"): Promise<void> {
+export async function openLimitTable(
+  page: Page,
+  name: "Droits d'accès" | "Quotas" | "Règles",
+): Promise<void> {
   await openConsolePage(page, "Qui peut quoi");
   await page.getByRole("button", { name: "Autres actions" }).click();
   await page.getByRole("menuitem", { name }).click();

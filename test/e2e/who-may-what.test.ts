@@ -240,7 +240,7 @@ test("a printer denied to a class on the rights overview page is refused to that
   await picture("who-may-what-exceptions");
   await assertAccessible();
 
-  await openConsolePage(page, "Modifications");
+  await openConsolePage(page, "Rapports", "Qui a fait quoi", "Droits et prix");
   const changes = main.getByRole("list", { name: "Modifications", exact: true });
   for (const text of [
     "Odile Marchand a choisi qui paie pour Véra Blanc.",
@@ -249,6 +249,6 @@ test("a printer denied to a class on the rights overview page is refused to that
   ])
     await reads(changes, text);
   assert.equal(await changes.getByText("Lettres").count(), 0, "budgets are in the whole list only");
-  await openConsolePage(page, "Prix");
+  await openConsolePage(page, "Argent", "Prix");
   await main.getByRole("heading", { name: "Tarifs", exact: true }).waitFor();
 });

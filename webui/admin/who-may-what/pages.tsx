@@ -6,7 +6,6 @@ export const groupPages: readonly ConsolePage[] = [
   {
     at: "/admin/who-may-what",
     title: "admin.page.who-may-what",
-    label: "menu.group-cards",
     permissions: ["people.see"],
     help: "who-may-what",
     Page: lazySection(() => import("./cards/page.tsx").then((file) => file.CardsPage)),

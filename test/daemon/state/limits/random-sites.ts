@@ -153,7 +153,12 @@ export function createRandomSite(pick: Pick): RandomSite {
   // People with the same units, or nearly, show whether one person's answer is wrongly given to another.
   const common = drawUnits();
   const people = ["ann", "bob", "eve", "max"].map((login) =>
-    addPerson(world, login, { ...common, ...pick({}, { groups: drawUnits().groups }, { groups: drawUnits().groups }, drawUnits()) }, pick(0, 0, 300, 600, 900_000)),
+    addPerson(
+      world,
+      login,
+      { ...common, ...pick({}, { groups: drawUnits().groups }, { groups: drawUnits().groups }, drawUnits()) },
+      pick(0, 0, 300, 600, 900_000),
+    ),
   );
   const site = { world, printers, people: [amelie, ...people] };
   setRandomPayers(site, pick);
