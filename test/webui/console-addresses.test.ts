@@ -79,7 +79,7 @@ test("the search finds each tab by its name, and answers to the name of each for
 });
 
 /** These texts give the way through the settings of a phone or a computer. */
-const otherMenus = /^(trust|adding)\./;
+const otherMenus = /^source\.scim\.steps\.|^(trust|adding)\./;
 
 test("each way through the menu that a text or the manual gives leads to a tab of that head", async () => {
   const { heads } = await loadConsolePages();

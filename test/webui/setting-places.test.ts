@@ -179,7 +179,7 @@ const firstResults: Readonly<Record<string, string>> = {
   "closed-months": "facture, invoices",
   jobs: "annuler une impression, cancel a print",
   "reports/departments?report=costs": "statistiques, dépenses, spending",
-  "reports/departments?report=transactions": "recettes, takings",
+  "reports/departments?report=transactions": "encaissement, income",
   "reports/people?report=largest-users": "gros consommateurs, who prints most",
   "reports/savings?report=environment": "arbres, CO2",
   "accounts?add=1":
@@ -197,10 +197,16 @@ const firstResults: Readonly<Record<string, string>> = {
   "cash-desk": "espèces, caisse, cash, reçu, chèque, receipt",
   devices: "photocopies",
   system: "mises à jour, updates",
-  "settings?settings=guests": "invités, visitors",
+  "settings?settings=guests": "parent",
   "sign-in?settings=sign-in&setting=people.secondFactor": "double authentification, 2FA",
   "security?settings=documents&setting=spool.holdHours": "duree de garde, spool.holdHours",
 };
+
+test("the words for visitors and takings find their tabs first, and the visitors' settings too", () => {
+  assert.equal(find("recettes")[0], "reports/takings");
+  assert.equal(find("visitors", "en")[0], "visitors");
+  assert.ok(find("invités").includes("settings?settings=guests"));
+});
 
 test("everyday search words rank the right page, setting or action first, in both languages", () => {
   const wrong = Object.entries(firstResults).flatMap(([at, texts]) =>

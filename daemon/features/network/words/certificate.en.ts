@@ -44,18 +44,20 @@ export const certificate = {
   "acme.failed.certificate": "The certificate from the ACME server can't be used ({detail}).",
 
   "doctor.certificate-ends": "The certificate of {name} expires on {at}.",
-  "doctor.certificate-ends.remedy": "Get a new one, then add it under Settings › Network and certificate.",
+  "doctor.certificate-ends.remedy":
+    "Get a new one, then add it under Settings › Services › Network and certificate.",
   "doctor.certificate-ended": "The certificate of {name} expired on {at}. Browsers show a warning.",
-  "doctor.certificate-ended.remedy": "Add a new one under Settings › Network and certificate.",
+  "doctor.certificate-ended.remedy": "Add a new one under Settings › Services › Network and certificate.",
   "doctor.certificate-order": "Ordering the certificate failed. {sentence}",
-  "doctor.certificate-order.remedy": "Try again under Settings › Network and certificate.",
+  "doctor.certificate-order.remedy": "Try again under Settings › Services › Network and certificate.",
   "doctor.certificate-names": "The certificate doesn't cover {names}. Browsers show a warning.",
-  "doctor.certificate-names.remedy": "Get one for all names, under Settings › Network and certificate.",
+  "doctor.certificate-names.remedy":
+    "Get one for all names, under Settings › Services › Network and certificate.",
   "doctor.certificate-open": "Part of the certificate of {name} is missing: the one of “{issuer}”.",
   "doctor.certificate-open.remedy":
     "Add it with its chain, intermediate or bundle file. Not needed if your devices know “{issuer}”.",
   "doctor.certificate-lost": "Your certificate can't be read. The box's own is used instead.",
-  "doctor.certificate-lost.remedy": "Add it again under Settings › Network and certificate.",
+  "doctor.certificate-lost.remedy": "Add it again under Settings › Services › Network and certificate.",
   "doctor.certificate-apart": "This box doesn't share the other boxes' certificate.",
   "doctor.certificate-apart.remedy": "At a main box, add or order a certificate that covers all names.",
   "doctor.certificate-cups": "Computers with CUPS (Linux, macOS) may refuse the new certificate of {host}.",

@@ -48,20 +48,21 @@ export const certificate: Translation<typeof english> = {
 
   "doctor.certificate-ends": "Le certificat de {name} expire le {at}.",
   "doctor.certificate-ends.remedy":
-    "Demandez-en un nouveau, puis ajoutez-le sous Réglages › Réseau et certificat.",
+    "Demandez-en un nouveau, puis ajoutez-le sous Réglages › Services › Réseau et certificat.",
   "doctor.certificate-ended":
     "Le certificat de {name} a expiré le {at}. Les navigateurs affichent un avertissement.",
-  "doctor.certificate-ended.remedy": "Ajoutez-en un nouveau sous Réglages › Réseau et certificat.",
+  "doctor.certificate-ended.remedy": "Ajoutez-en un nouveau sous Réglages › Services › Réseau et certificat.",
   "doctor.certificate-order": "La commande du certificat a échoué. {sentence}",
-  "doctor.certificate-order.remedy": "Réessayez sous Réglages › Réseau et certificat.",
+  "doctor.certificate-order.remedy": "Réessayez sous Réglages › Services › Réseau et certificat.",
   "doctor.certificate-names":
     "Le certificat ne couvre pas {names}. Les navigateurs affichent un avertissement.",
-  "doctor.certificate-names.remedy": "Prenez-en un pour tous les noms, sous Réglages › Réseau et certificat.",
+  "doctor.certificate-names.remedy":
+    "Prenez-en un pour tous les noms, sous Réglages › Services › Réseau et certificat.",
   "doctor.certificate-open": "Il manque une partie du certificat de {name} : celui de « {issuer} ».",
   "doctor.certificate-open.remedy":
     "Ajoutez-le avec son fichier chain, intermediate ou bundle. Inutile si vos appareils connaissent « {issuer} ».",
   "doctor.certificate-lost": "Votre certificat est illisible. Celui du boîtier le remplace.",
-  "doctor.certificate-lost.remedy": "Ajoutez-le de nouveau sous Réglages › Réseau et certificat.",
+  "doctor.certificate-lost.remedy": "Ajoutez-le de nouveau sous Réglages › Services › Réseau et certificat.",
   "doctor.certificate-apart": "Ce boîtier ne partage pas le certificat des autres.",
   "doctor.certificate-apart.remedy":
     "Sur un boîtier principal, ajoutez ou commandez un certificat pour tous les noms.",
