@@ -80,6 +80,7 @@ export function usePluggedIn(places: readonly DevicePlace[]) {
     const ask = (): void => aside.show(key);
     const offer = (
       <Button
+        key={key}
         size="xs"
         variant={isNew ? "filled" : "default"}
         loading={install.isPending && keyOf(install.variables) === key}
