@@ -179,7 +179,8 @@ const firstResults: Readonly<Record<string, string>> = {
   "closed-months": "facture, invoices",
   jobs: "annuler une impression, cancel a print",
   "reports/departments?report=costs": "statistiques, dépenses, spending",
-  "reports/departments?report=transactions": "encaissement, income",
+  "reports/departments?report=transactions": "encaissement",
+  "reports/takings": "income",
   "reports/people?report=largest-users": "gros consommateurs, who prints most",
   "reports/savings?report=environment": "arbres, CO2",
   "accounts?add=1":
