@@ -200,5 +200,7 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
 
   await page.goto(new URL("/admin/reports/takings", box.ready.http).href);
   await page.getByRole("row", { name: /Monnayeur.*Espèces 0,55\s€ 1,05\s€ 0,50\s€ 2/ }).waitFor();
+  await tablet.press(/^Quitter/);
+  await tablet.page.getByRole("button", { name: /^Photocopier/ }).waitFor();
   await assertStepNeedsCoins(box);
 });
