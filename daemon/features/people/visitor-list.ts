@@ -27,7 +27,7 @@ export async function listVisitors(
     paginateRows(found, query, {
       id: ({ user }) => user.id,
       text: () => "",
-      columns: { endsAt: ({ user }) => user.endsAt ?? 0, left: ({ left }) => left },
+      columns: { endsAt: ({ user }) => user.closedAt ?? user.endsAt ?? 0, left: ({ left }) => left },
     }),
   );
   if (isRefusal(page)) return page;
@@ -41,14 +41,14 @@ export async function listVisitors(
 
 function describeVisit(
   { accounting, books }: PeopleContext,
-  { id, login, closed, endsAt = 0 }: User,
+  { id, login, closed, closedAt, endsAt = 0 }: User,
 ): Omit<VisitorView, "left"> {
   const rows = books.statement(userAccount(id), { limit: maxRows });
   const sales = rows.filter(({ kind }) => kind === "charge" || kind === "refund");
   return {
     id,
     login,
-    endsAt,
+    endsAt: closedAt ?? endsAt,
     ended: closed,
     ...defined({ paidAt: rows.find(({ kind }) => kind === "top-up")?.at }),
     waiting: accounting.query({ name: "jobs", user: id }).length,

@@ -15,17 +15,17 @@ import { fetchAllPages, usePages } from "../parts/paging.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { accountUrl } from "../parts/urls.ts";
 
-const buildColumns = ({ say, date, count }: Words): Column<VisitorView>[] => [
+const buildColumns = ({ say, when, count }: Words): Column<VisitorView>[] => [
   {
     key: "endsAt",
     head: say("visitors.visit"),
-    text: ({ ended, endsAt }) => say(ended ? "visitors.ended" : "visitors.open", { at: date(endsAt) }),
+    text: ({ ended, endsAt }) => say(ended ? "visitors.ended" : "visitors.open", { at: when(endsAt) }),
     link: ({ id, login, ended }) => accountUrl(ended ? id : login),
   },
   {
     key: "paidAt",
     head: say("visitors.paid-at"),
-    text: ({ paidAt }) => (paidAt ? date(paidAt) : ""),
+    text: ({ paidAt }) => (paidAt ? when(paidAt) : ""),
     unsorted: true,
   },
   ...(["waiting", "pages"] as const).map(
