@@ -75,8 +75,7 @@ function lineName(language: Language, key: string, deviceTills?: DeviceTills): s
   if (account === undefined || account === "revenue" || account === "adjustments") return name;
   const [, till = ""] = contraAccount.split(".");
   const device = deviceTills?.get(till);
-  const act =
-    movement === "till-pay-out" ? say(language, device ? "report.change-given" : "money.pay-out") : name;
+  const act = movement === "till-pay-out" && device ? say(language, "report.change-given") : name;
   return `${act} (${device ?? say(language, `report.account.${account}`, { till })})`;
 }
 
