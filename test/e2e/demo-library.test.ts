@@ -54,8 +54,6 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
   assert.equal((await asLibrarian("visits")).keepHours, 24);
   assert.match(output, /type the code \d{8} /);
   assert.equal((await asLibrarian("copiers")).copiers[0].control, "locked");
-  const receipt = await photocopy(/^ +kiosk +(\S+)/m.exec(output)?.[1] ?? assert.fail(output));
-  assert.partialDeepStrictEqual(receipt, { pages: 6, total: 9_000, returned: 11_000 });
   const { steps } = await asLibrarian("first-run/steps");
   assert.deepEqual(
     steps.filter(({ state }: { state: string }) => state !== "done"),
@@ -64,4 +62,6 @@ test("the demo library is set up for patrons, visitors and photocopies", { timeo
       { step: "ready", state: "waiting" },
     ],
   );
+  const receipt = await photocopy(/^ +kiosk +(\S+)/m.exec(output)?.[1] ?? assert.fail(output));
+  assert.partialDeepStrictEqual(receipt, { pages: 6, total: 9_000, returned: 11_000 });
 });
