@@ -11,7 +11,7 @@ import { CardOnReader } from "../../fakes/mdb-adapter.ts";
 import { needs } from "../../setup/tools.ts";
 import { hallConfig, newDirectory, until } from "../box-process.ts";
 import { browserTestMs, openBrowser, openWindow, sizes } from "../browser.ts";
-import { pressKeys, readScreenText, startHall, waitForScreen } from "../hall.ts";
+import { pressKeys, readScreenText, startHallInOwnProcess, waitForScreen } from "../hall.ts";
 import { openKioskScreen } from "../kiosk-screen.ts";
 import { addLockedCopier, insertCoin, waitUntil } from "../locked-copier.ts";
 
@@ -23,7 +23,7 @@ async function startLibrary(t: TestContext) {
       - { driver: mdb-card-terminal, port: ${join(data, "mdb")} }
 visits: { open: true }
 `;
-  const { box } = await startHall(t, { box: { data, config } });
+  const { box } = await startHallInOwnProcess(t, { box: { data, config } });
   t.after(() => cable.unplug());
   const [module, stripe] = await Promise.all([startModule(), startStripe()]);
   t.after(() => Promise.all([module.close(), stripe[Symbol.asyncDispose]()]));
