@@ -214,7 +214,7 @@ export const settings = {
   },
   "cluster.standIn": {
     label: "Can replace a lost main box",
-    what: "Becomes a main box if one of them is silent for 15 minutes. It needs etcd.",
+    what: "Becomes a main box if one of them is silent for 15 minutes. It needs the synchronisation software.",
   },
   "cluster.etcdClient": { label: "etcd, for this box", what: "Port of etcd on this machine." },
   "cutOff.overdraftEachHundredths": {

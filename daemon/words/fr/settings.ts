@@ -304,7 +304,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "cluster.standIn": {
     label: "Peut remplacer un boîtier principal perdu",
-    what: "Devient boîtier principal si l'un d'eux ne répond plus pendant 15 minutes. Il lui faut etcd.",
+    what: "Devient boîtier principal si l'un d'eux ne répond plus pendant 15 minutes. Il lui faut le logiciel de synchronisation.",
   },
   "cluster.etcdClient": { label: "etcd, pour ce boîtier", what: "Port d'etcd sur cette machine." },
   "cutOff.overdraftEachHundredths": {

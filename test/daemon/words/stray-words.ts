@@ -34,7 +34,7 @@ const internals = [
   anyOf("api cli", "gu"),
 ];
 const english = anyOf(
-  "the by of with without must is was not from and deleted closed undone unknown folder printer",
+  "the by of with without must is was not from and deleted closed undone unknown printer",
   "gu",
 );
 
