@@ -13,7 +13,6 @@ import { listServices, listUnusedServices, testService } from "./services/servic
 import { buildStatusView } from "./status-view.ts";
 import { packDiagnostics } from "./support-bundle.ts";
 import { listHiddenTabs } from "./services/tabs.ts";
-import { defined } from "../../domain/defined.ts";
 import { describeTestResult, testNameOfBoxes, testPublicAddress } from "../network/index.ts";
 import { listDestinationViews } from "./connections/destinations.ts";
 import { testAuthority, testProxy } from "./connections/web-trials.ts";
