@@ -270,15 +270,8 @@ test("the console's eight menu sections stay flat, and their tabs fit one line o
   const { page } = await consoleOn("/admin", { width: 1280, height: 739 });
   const menu = page.getByRole("navigation", { name: "Pages de la console" });
   await menu.getByRole("link", { name: "Accueil" }).waitFor();
-  for (const name of [
-    "Impressions",
-    "Imprimantes",
-    "Personnes",
-    "Qui peut quoi",
-    "Argent",
-    "Rapports",
-    "Réglages",
-  ]) {
+  // At a new school, the other sections have a single tab, and so no row of tabs.
+  for (const name of ["Personnes", "Argent", "Rapports", "Réglages"]) {
     await menu.getByRole("link", { name }).click();
     const tabs = page.getByRole("main").getByRole("navigation", { name, exact: true });
     await tabs.locator("[aria-current=page]").waitFor();
