@@ -169,5 +169,7 @@ export const countElements = () => ({
 export const shownLines = () => {
   const examples = [...document.querySelectorAll("[placeholder]")].map(({ placeholder }) => placeholder);
   const code = [...document.querySelectorAll("code, pre")].flatMap(({ innerText }) => innerText.split("\n"));
-  return [...document.body.innerText.split(/[\n\t]/), ...examples].filter((line) => line && !code.includes(line));
+  return [...document.body.innerText.split(/[\n\t]/), ...examples].filter(
+    (line) => line && !code.includes(line),
+  );
 };
