@@ -75,7 +75,7 @@ export interface GroupCard extends Readonly<Group> {
   readonly people: number;
   /** What holds for most of its people, or would for the first. */
   readonly terms: PrintTerms;
-  /** The topics on which the card of its first parent says the same. */
+  /** The topics on which this group has the same terms as its first parent group. */
   readonly inherits: readonly TermTopic[];
   readonly exceptions: readonly Exception[];
   /** Its settings that lose, with the title of what wins. */

@@ -75,6 +75,6 @@ export interface Overruling {
   readonly never?: true;
   /** Set if the person would gain this right everywhere, and no other, if the winner said `no` instead. */
   readonly isLiftable?: boolean;
-  /** Set if the winner's quota wins because it offers its pages. */
+  /** Set if the overruling quota wins because its pages are free to the person. */
   readonly offers?: true;
 }
