@@ -76,7 +76,7 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
 test("an administrator raises the colour price from Monday in a few clicks", { skip, timeout }, async () => {
   const { box } = await shared();
   const { page, menu, click, write, clicks, picture, assertAccessible: accessible } = await openDesk();
-  await menu("Qui peut quoi");
+  await menu("Argent");
   await menu("Prix");
   await click(page.getByRole("link", { name: /^0,20\s€$/ }));
   await write(words("admin.price.color"), "0,25");

@@ -137,7 +137,7 @@ test("the console's search releases and deletes jobs by number, and finds other 
   for (const [typed, option, at] of [
     ["hadda", /Samir Haddad/, /\/admin\/accounts\/samir$/],
     ["school", /^school/, /\/admin\/queues\?open=school$/],
-    ["hall", /^hall hall$/, /\/admin\/terminals\?open=hall$/],
+    ["hall", /^hall hall$/, /\/admin\/devices\?open=hall$/],
     ["listen.http", /sans chiffrement/, /&setting=listen\.http$/],
     ["journal", /^Journal Page$/, /\/admin\/log$/],
   ] as const) {

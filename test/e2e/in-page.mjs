@@ -168,8 +168,8 @@ export const countElements = () => ({
 /** Returns the lines that a reader sees, with the examples in fields. Code that is offered for copying is left out. */
 export const shownLines = () => {
   const examples = [...document.querySelectorAll("[placeholder]")].map(({ placeholder }) => placeholder);
-  const code = [...document.querySelectorAll("code, pre")].flatMap(({ innerText }) => innerText.split("\n"));
-  return [...document.body.innerText.split(/[\n\t]/), ...examples].filter(
-    (line) => line && !code.includes(line),
-  );
+  // biome-ignore lint/performance/useDomNodeTextContent: only the rendered text has the lines that a reader sees.
+  const linesOf = (element) => element.innerText.split(/[\n\t]/);
+  const code = [...document.querySelectorAll("code, pre")].flatMap(linesOf);
+  return [...linesOf(document.body), ...examples].filter((line) => line && !code.includes(line));
 };

@@ -134,7 +134,7 @@ test("a site in use keeps its tabs and rights, and its terminal and slips follow
   await box.quoin("card", "add", "hugo", "BADA55");
   const before = await client.call("GET /api/v1/unused-services", {});
   await box.quoin("establishment", "--kind", "school");
-  assert.deepEqual(await client.call("GET /api/v1/unused-services", {}), { names: before.names });
+  assert.deepEqual(await client.call("GET /api/v1/unused-services", {}), before);
   await box.quoin("establishment", "--kind", "library", "--languages", "en,fr");
   assert.deepEqual((await client.call("GET /api/v1/unused-services", {})).names, before.names);
   assert.equal((await client.call("GET /api/v1/establishment", {})).yearStarts, "09-01");

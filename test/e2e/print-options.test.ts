@@ -196,7 +196,7 @@ test("paper and finishing prices and defaults set in the console apply to a job 
   await admin.page.getByRole("option", { name: "Card" }).click();
   await admin.page.getByLabel("Card", { exact: true }).fill("0.10");
   await admin.picture("options-price-form");
-  await admin.page.getByRole("button", { name: "Save" }).click();
+  await admin.page.getByRole("dialog").getByRole("button", { name: "Save" }).click();
   await admin.page.getByRole("dialog").waitFor({ state: "detached" });
   await admin.page.goto(new URL("/admin/queues?open=school", box.ready.http).href);
   await admin.page.getByRole("button", { name: "Default options" }).click();

@@ -1,6 +1,6 @@
 // Setup wizard step that adds printers, discovered on the network or entered by address, along with a queue and
 // a card reader.
-import { Anchor, Button, Stack, Text } from "@mantine/core";
+import { Anchor, Button, Input, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { Link } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
@@ -103,11 +103,7 @@ export function PrinterStep({ isDone, next, back }: StepProps) {
               />
             )}
           </Form>
-          {form.errors["name"] && (
-            <Text role="alert" c="var(--quoin-danger)">
-              {form.errors["name"]}
-            </Text>
-          )}
+          {form.errors["name"] && <Input.Error role="alert">{form.errors["name"]}</Input.Error>}
           <ProblemNotice error={add.error} />
           {data && !data.reached && (
             <>

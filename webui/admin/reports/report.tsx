@@ -34,6 +34,9 @@ import { Trend } from "./trend.tsx";
 
 type Query = Readonly<Record<string, string>>;
 
+/** The parameters of the address that are not filters of the report. */
+const pageParameters = new Set(["report", "settings", "setting", "of", "period", "unit"]);
+
 /** Maximum rows on the page, because more would be slow to render and nobody would read them. */
 const maxRows = 1_000;
 
@@ -78,15 +81,8 @@ interface ReportProps {
 function Report({ tab, name, allowed }: ReportProps) {
   const { say } = useWords();
   const [search, setSearch] = useSearchParams();
-  const {
-    report: _report,
-    settings: _group,
-    setting: _setting,
-    of: _box,
-    period: preferred,
-    unit,
-    ...filters
-  } = Object.fromEntries(search);
+  const { period: preferred, unit } = Object.fromEntries(search);
+  const filters = Object.fromEntries([...search].filter(([key]) => !pageParameters.has(key)));
   const { presets } = usePeriodPresets(undefined, undefined);
   const yearStart = presets.find((each) => each.name === "school-year")?.from ?? "";
   const query: Query = {
@@ -156,16 +152,19 @@ function Report({ tab, name, allowed }: ReportProps) {
           isLongestFirst={measure === "pages" || measure === "saved"}
         />
       )}
-      {[
-        ...(data?.left === undefined ? [] : [say("report.mail.more", { n: data.left })]),
-        ...(data ? [...data.notes, say("report.zone", { zone: data.zone })] : []),
-      ].map((note) => (
-        <Hint key={note} mt="xs">
-          {note}
-        </Hint>
-      ))}
+      {data && <ReportNotes report={data} />}
     </>
   );
+}
+
+function ReportNotes({ report: { left, notes, zone } }: { readonly report: ReportView }) {
+  const { say } = useWords();
+  const more = left === undefined ? [] : [say("report.mail.more", { n: left })];
+  return [...more, ...notes, say("report.zone", { zone })].map((note) => (
+    <Hint key={note} mt="xs">
+      {note}
+    </Hint>
+  ));
 }
 
 interface ReportActionsProps extends ReportProps {

@@ -84,8 +84,8 @@ function useLogoChoice(form: Fields<Values>, hasLogo: boolean) {
   return { logoButtons, isScaling: scaling.isPending };
 }
 
-function LoadedForm({ saved, id, briefFor, onSaved }: Props & { readonly saved: EstablishmentView }) {
-  const { say, language } = useWords();
+function useEstablishmentFields(saved: EstablishmentView, onSaved: Props["onSaved"]) {
+  const { say } = useWords();
   const client = useQueryClient();
   const form = useFields<Values>(toValues(saved), {
     validate: { name: (name) => (name.trim() === "" ? say("establishment.name.needed") : null) },
@@ -102,6 +102,12 @@ function LoadedForm({ saved, id, briefFor, onSaved }: Props & { readonly saved: 
       onSaved?.();
     },
   );
+  return { form, save };
+}
+
+function LoadedForm({ saved, id, briefFor, onSaved }: Props & { readonly saved: EstablishmentView }) {
+  const { say, language } = useWords();
+  const { form, save } = useEstablishmentFields(saved, onSaved);
   const { name, subtitle, logo: newLogo } = form.values;
   const logo = newLogo === undefined ? saved.logo : (newLogo ?? undefined);
   const nameField = (

@@ -1,3 +1,4 @@
+// The establishment's card of languages and region.
 import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";

@@ -33,7 +33,7 @@ import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, done, type Done, usualRules } from "../command-table.ts";
-import { countReturnable } from "./machine-change.ts";
+import { countReturnable } from "./returnable.ts";
 import { type MovementRequest, moveCreditWithRow } from "./movement.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { isSameMovement } from "../repeated-commands.ts";

@@ -19,7 +19,7 @@ import { calendarOf } from "../../place-time.ts";
 import type { View } from "../../transaction-view.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
-import { countReturnable } from "./machine-change.ts";
+import { countReturnable } from "./returnable.ts";
 import { moveCredit } from "./movement.ts";
 import { markCarriedOver, taxPayment, taxPayOut } from "./vat.ts";
 

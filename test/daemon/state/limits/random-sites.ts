@@ -156,7 +156,15 @@ export function createRandomSite(pick: Pick): RandomSite {
     addPerson(
       world,
       login,
-      { ...common, ...pick({}, { groups: drawUnits().groups }, { groups: drawUnits().groups }, drawUnits()) },
+      {
+        ...common,
+        ...pick<Partial<typeof common>>(
+          {},
+          { groups: drawUnits().groups },
+          { groups: drawUnits().groups },
+          drawUnits(),
+        ),
+      },
       pick(0, 0, 300, 600, 900_000),
     ),
   );
