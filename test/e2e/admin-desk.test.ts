@@ -46,10 +46,11 @@ test("a printer is added with a queue of its own, by its address alone", { skip,
   const printer = await startFakePrinter();
   t.after(() => printer.close());
   const { page, menu, click, clicks, picture, assertAccessible: accessible } = await openDesk();
-  await menu("Imprimantes");
-  await click(page.getByRole("button", { name: words("admin.printers.add") }));
+  await menu("Appareils");
+  await click(page.getByRole("button", { name: words("devices.add") }));
+  await click(page.getByRole("menuitem", { name: words("admin.printers.add") }));
   const dialog = page.getByRole("dialog");
-  await click(dialog.getByLabel(words("discovery.address")));
+  await dialog.locator("input:focus").waitFor();
   await page.keyboard.insertText(printer.uri);
   await page.keyboard.press("Enter");
   await dialog.getByRole("button", { pressed: true }).waitFor();

@@ -144,7 +144,7 @@ test("the console's search releases and deletes jobs by number, and finds other 
     await type(page, typed);
     await page.getByRole("option", { name: option }).first().click();
     await page.waitForURL(at);
-    if (!page.url().includes("open=")) continue;
+    if (!/open=|setting=/.test(page.url())) continue;
     await page.getByRole("dialog").waitFor();
     await page.keyboard.press("Escape");
     await page.getByRole("dialog").waitFor({ state: "detached" });

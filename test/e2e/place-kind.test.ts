@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { type TestContext, test } from "node:test";
+import { say } from "../../daemon/words/index.ts";
 import { runQuoinInProcess } from "../daemon/cli/quoin.ts";
 import { needs } from "../setup/tools.ts";
 import { type BoxProcess, newDirectory, removeDirectory, startBoxProcess } from "./box-process.ts";
@@ -71,7 +72,7 @@ test("a library's first run presets its words, payers, visitors and tabs", { ski
   await press("Passer cette étape");
   await heading("Les photocopies à pièces");
   await press("Passer cette étape");
-  await heading("L'envoi des e-mails");
+  await page.getByRole("button", { name: say("fr", "first-run.finish") }).waitFor();
   await assertCalendarYear(client);
   const payers = await client.call("GET /api/v1/payers", {});
   assert.deepEqual(

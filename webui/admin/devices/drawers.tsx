@@ -50,7 +50,6 @@ export function DeviceDrawers({ places }: { readonly places: readonly DevicePlac
             </Stack>
           ) : (
             <Allowed to="equipment.change">
-              {" "}
               <UnlessShared thing={terminal}>
                 <Stack key={terminal.name}>
                   <ReloadableForm>

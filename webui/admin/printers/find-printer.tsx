@@ -130,6 +130,7 @@ function AddressLookup({ found }: { readonly found: (printers: readonly FoundPri
         <TextField
           flex={1}
           label={say("discovery.address")}
+          data-autofocus
           description={say("discovery.address.hint")}
           {...form.bind("address")}
           onKeyDown={(event) => {

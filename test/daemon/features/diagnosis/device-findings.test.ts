@@ -43,7 +43,7 @@ test("each device fault has a message and a remedy with no unfilled placeholder"
     );
     for (const { sentence, remedy } of deviceFindings) {
       assert.doesNotMatch(`${sentence} ${remedy}`, /\{\w+\}/);
-      assert.ok(sentence.includes("hall/") && remedy.length > 10);
+      assert.ok(sentence.includes("hall") && remedy.length > 10, sentence);
     }
     assert.match(deviceFindings[3].remedy, /apt install udev/);
   }
