@@ -56,9 +56,10 @@ function useNewPrinters(enabled: boolean): Tile[] {
 export function usePluggedIn(places: readonly DevicePlace[]) {
   const { say } = useWords();
   const aside = useAside();
-  const enabled = usePermissions()("printers.change");
-  const { devices = [] } = useQuery({ ...pluggedInDevicesQuery, enabled }).data ?? {};
-  const printers = useNewPrinters(enabled);
+  const may = usePermissions();
+  const { devices = [] } =
+    useQuery({ ...pluggedInDevicesQuery, enabled: may("equipment.change") }).data ?? {};
+  const printers = useNewPrinters(may("printers.change"));
   const keyOf = (device: PluggedInView): string => `${device.box} ${identify(device)}`;
   const install = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",

@@ -136,7 +136,7 @@ export const acts: readonly Act[] = [
   {
     name: "find.act.add-terminal",
     at: "/admin/devices?add=terminal",
-    permission: "printers.change",
+    permission: "equipment.change",
     words: adding("terminal, lecteur, borne, reader"),
   },
   {

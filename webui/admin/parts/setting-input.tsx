@@ -53,7 +53,7 @@ function toFieldExample(example: string, language: string): string {
 
 export function SettingInput({ setting, value, change, error, autoFocus = false }: Props) {
   const { kind, label, what, options = [], optionLabels = options, secret, example } = setting;
-  const { language } = useWords();
+  const { say, language } = useWords();
   const disabled = isFixedSetting(setting);
   const common = {
     label,
@@ -75,7 +75,12 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
         data={options.map((option, n) => ({ value: option, label: optionLabels[n] ?? option }))}
       />
     );
-  const text = { ...typed, placeholder: secret ? "" : toFieldExample(example, language), spellCheck: false };
+  const kept = setting.source === "box" ? say("contracts.secret.kept") : "";
+  const text = {
+    ...typed,
+    placeholder: secret ? kept : toFieldExample(example, language),
+    spellCheck: false,
+  };
   if (kind === "list")
     return (
       <TextareaField

@@ -9,8 +9,6 @@ const mail = "/admin/mail";
 export const settingLinks = {
   "doctor.snmp-anywhere": settingUrl("snmp.networks"),
   "doctor.alerts-unaddressed": settingUrl("mail.anomalies"),
-  "doctor.device-ambiguous": settingUrl("terminals"),
-  "doctor.device-absent": settingUrl("terminals"),
   "doctor.device-cctalk-locked": settingUrl("devices.cctalkPin"),
   "doctor.library-away": settingGroupUrl("library"),
   "doctor.zone-differs": settingUrl("timeZone"),

@@ -49,10 +49,11 @@ export function SettingsForm({ view, box, names, close }: Props) {
   const [search] = useSearchParams();
   const first = shown.find(({ name }) => name === search.get("setting")) ?? shown[0];
   const isConflict = error instanceof Problem && error.code === "settings-changed";
+  const submit = (removed = {}): void => save({ ...toChanges(edits, shown, language), ...removed });
   return (
     <Form
       isReady={!shown.every(isFixedSetting)}
-      onSubmit={() => hostCheck.submit(() => save(toChanges(edits, shown, language)))}
+      onSubmit={() => hostCheck.submit(() => submit())}
       gap="sm"
       maw={560}
     >
@@ -65,6 +66,11 @@ export function SettingsForm({ view, box, names, close }: Props) {
             error={errors.get(setting.name)}
             autoFocus={setting === first}
           />
+          {names.length > 1 && setting.secret && setting.source === "box" && (
+            <Button variant="subtle" size="compact-sm" onClick={() => submit({ [setting.name]: null })}>
+              {say("settings.secret.remove")}
+            </Button>
+          )}
           {isConflict && !setting.secret && (
             <Text size="sm">{say("settings.now", { value: show(setting) || say("settings.nothing") })}</Text>
           )}
@@ -93,7 +99,7 @@ export function SettingsForm({ view, box, names, close }: Props) {
 
 /**
  * Converts the edits to the request's values. Emptying a setting whose default is empty resets it to the
- * default.
+ * default. A secret that is left empty is kept.
  */
 const toChanges = (
   edits: Edits,
@@ -104,7 +110,7 @@ const toChanges = (
     settings.flatMap((setting) => {
       const { name, default: standard } = setting;
       const text = edits[name];
-      return text === undefined
+      return text === undefined || (text === "" && setting.secret)
         ? []
         : [[name, text === "" && standard === "" ? null : toApiText(setting, text, language)]];
     }),

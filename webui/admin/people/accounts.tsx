@@ -55,7 +55,7 @@ export function AccountsPage() {
       <ActivityOffer />
       <PeopleList
         name={say("admin.page.accounts")}
-        narrow={group === "here" && withoutGuests ? { withoutGuests } : narrow}
+        narrow={group === "here" && withoutGuests && !params.has("q") ? { withoutGuests } : narrow}
         empty={{ title: say(none), hint: say(`${none}.hint`) }}
         tools={
           <SegmentedControl

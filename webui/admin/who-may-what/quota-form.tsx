@@ -26,9 +26,11 @@ interface FormProps {
   readonly part?: QuotaPart;
   /** Set to begin with a quota that offers its pages. */
   readonly offers?: boolean;
+  /** Proposes that new limits hold from the next period. */
+  readonly isDeferred?: boolean;
 }
 
-export function QuotaForm({ owner, part, offers }: FormProps) {
+export function QuotaForm({ owner, part, offers, isDeferred }: FormProps) {
   const { say } = useWords();
   const quota = useAsOpened(owner.quota);
   const shows = (each: QuotaPart): boolean => part === undefined || part === each;
@@ -37,7 +39,7 @@ export function QuotaForm({ owner, part, offers }: FormProps) {
     sheets: quota?.sheets ?? false,
     span: quota?.span ?? "month",
     pays: (quota?.beyond ?? (offers ? "credit" : "cap")) as WhoPays,
-    now: shows("limits"),
+    now: shows("limits") && !isDeferred,
   });
   const { limits, sheets, span, pays, now } = form.values;
   const params = { kind: owner.kind ?? "group", name: quota?.name ?? owner.name } as const;

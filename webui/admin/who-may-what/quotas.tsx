@@ -33,7 +33,7 @@ export function QuotaSection({ kind, name }: QuotaOwnerProps) {
             value={ownQuota ? `${describeLimits(words, ownQuota)} ${say(`may.quota.${ownQuota.span}`)}` : "–"}
             edit={(close) => (
               <CloseContext value={close}>
-                <QuotaForm owner={{ kind, name, ...omitUndefined({ quota: ownQuota }) }} />
+                <QuotaForm isDeferred owner={{ kind, name, ...omitUndefined({ quota: ownQuota }) }} />
               </CloseContext>
             )}
           />

@@ -11,6 +11,7 @@ export const system = {
   "settings.now": "Current value: {value}",
   "settings.nothing": "nothing",
   "settings.default": "Back to the default: {value}",
+  "settings.secret.remove": "Delete the saved value",
   "settings.undo": "Undo",
   "settings.restart": "Applies after a restart",
   "settings.restart.hint": "It takes a few seconds. This page will reload.",

@@ -15,6 +15,7 @@ export const system: Translation<typeof english> = {
   "settings.now": "Valeur actuelle : {value}",
   "settings.nothing": "rien",
   "settings.default": "Revenir à la valeur par défaut : {value}",
+  "settings.secret.remove": "Effacer la valeur enregistrée",
   "settings.undo": "Annuler",
   "settings.restart": "Prend effet après un redémarrage",
   "settings.restart.hint": "Cela prend quelques secondes. Cette page se rechargera.",
