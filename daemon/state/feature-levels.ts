@@ -279,6 +279,8 @@ export const boxReturnsFrom = 3;
 export const localRecordsFrom = 4;
 /** A printer's address can state `color=yes`, and a USB printer's `color=no`. An older box would not open it. */
 export const statedColorFrom = 4;
+/** A printer can name its place. An older voter would drop it. */
+export const printerPlacesFrom = 4;
 
 /** An observer's payment devices give change. An older voter would refuse it. */
 export const observerChangeFrom = 4;

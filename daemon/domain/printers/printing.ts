@@ -37,7 +37,9 @@ export interface Printer {
   readonly price: PriceName;
   /** Display name, such as "Hall, ground floor". Defaults to `name`. */
   readonly title?: string;
-  /** The operator's own note: the corridor, the contract, whom to call. */
+  /** The room or corner where it stands. */
+  readonly place?: string;
+  /** The operator's own note: the contract, whom to call. */
   readonly comment?: string;
   readonly version?: number;
   readonly capabilities?: Capabilities;

@@ -44,7 +44,7 @@ export function buildPrinterView(context: PrintersContext, printer: Printer): Pr
     name: printer.name,
     uri: printer.uri,
     price: printer.price,
-    ...defined({ title: printer.title, comment: printer.comment, site: printer.site }),
+    ...defined({ title: printer.title, place: printer.place, comment: printer.comment, site: printer.site }),
     ...(printer.open
       ? {
           hours: printer.open.hours.map(({ days, ...hours }) => ({

@@ -38,7 +38,10 @@ export function RepairRequest({
     "",
     line(say("repair.model"), makeModel ?? reading?.model ?? unknown),
     line(say("meter.serial"), reading?.serial ?? unknown),
-    line(say("repair.place"), [establishment, site, title, comment].filter(Boolean).join(", ")),
+    line(
+      say("repair.place"),
+      [establishment, site, printer.place, title, comment].filter(Boolean).join(", "),
+    ),
     line(say("repair.fault"), describeFaults(words, printer) || "…"),
     ...(recentJams > 0 ? [say("printer.history.jams", { n: recentJams })] : []),
     "",

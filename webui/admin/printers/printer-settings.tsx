@@ -34,6 +34,7 @@ const settingLabels = {
   title: "place.title",
   uri: "admin.printer.uri",
   site: "admin.account.site",
+  place: "devices.place",
   comment: "admin.printer.comment",
   usage: "printer.usage",
   accounting: "printer.accounting",
@@ -51,6 +52,7 @@ export function PrinterSettings({ printer }: { readonly printer: PrinterView }) 
     title: printer.title ?? printer.name,
     uri: printer.uri,
     site: printer.site && shownOf(printer.site),
+    place: printer.place,
     comment: printer.comment,
     usage: describeUsage(words, printer),
     accounting: printer.accounting && say("printer.accounting.kept"),
@@ -91,6 +93,7 @@ const initialValuesOf = (printer: PrinterView) => ({
   title: printer.title ?? "",
   uri: printer.uri,
   site: printer.site ?? "",
+  place: printer.place ?? "",
   comment: printer.comment ?? "",
   usage: usageRulesOf(printer),
   accounting: undefined as AccountingFields | undefined,
@@ -139,6 +142,7 @@ function SettingForm({ printer, setting, close }: FormProps) {
     title: <TitleInput {...form.bind("title")} />,
     uri: <AddressFields printer={printer} uri={values.uri} change={form.set("uri")} />,
     site: <UnitInput kind="site" {...form.bind("site")} />,
+    place: <TextField label={say("devices.place")} {...form.bind("place")} />,
     comment: (
       <TextField
         label={say("admin.printer.comment")}

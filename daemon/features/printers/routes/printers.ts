@@ -78,6 +78,7 @@ export const printerView = z
     uri: z.string(),
     price: z.string(),
     title: title.exactOptional(),
+    place: z.string().exactOptional(),
     comment: z.string().exactOptional(),
     /** The name of the site (location) that the printer belongs to. */
     site: z.string().exactOptional(),
@@ -193,6 +194,7 @@ export const printerRoutes = defineRoutes("printers", {
         ),
       price: priceName.exactOptional(),
       title: titleIn,
+      place: z.string().trim().max(64).exactOptional(),
       comment: z.string().trim().max(200).exactOptional(),
       site: z
         .string()

@@ -113,7 +113,7 @@ export const printer = {
   "admin.printer.spool": "Mode",
   "admin.printer.terminal-kind": "Terminal type",
   "admin.printer.comment": "Comment",
-  "admin.printer.comment.hint": "Place, contract, number to call…",
+  "admin.printer.comment.hint": "Contract, number to call…",
   "admin.printer.snmp": "SNMP version 3",
   "field.accounting.code": "accounting code",
   "field.snmp.password": "SNMP authentication password",

@@ -118,7 +118,7 @@ export const printer: Translation<typeof english> = {
   "admin.printer.spool": "Mode",
   "admin.printer.terminal-kind": "Type de terminal",
   "admin.printer.comment": "Commentaire",
-  "admin.printer.comment.hint": "Lieu, contrat, numéro à appeler…",
+  "admin.printer.comment.hint": "Contrat, numéro à appeler…",
   "admin.printer.snmp": "SNMP version 3",
   "field.accounting.code": "code comptable",
   "field.snmp.password": "mot de passe d'authentification SNMP",

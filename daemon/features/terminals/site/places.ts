@@ -1,11 +1,16 @@
-// Sorts devices into places. A place is a terminal with the printers beside it, or a machine that has no terminal.
+// Sorts devices into places. A terminal stands with its first printer, and printers that name one place share it.
 import { defined } from "../../../domain/defined.ts";
 import { foldForSearch } from "../../../words/index.ts";
 import type { DevicePlace, SiteBox, SiteCopier, SiteTerminal } from "../routes/site-devices.ts";
 
 interface Equipment {
   /** `site` is the site's display name. */
-  readonly printers: readonly { readonly name: string; readonly title: string; readonly site?: string }[];
+  readonly printers: readonly {
+    readonly name: string;
+    readonly title: string;
+    readonly place?: string;
+    readonly site?: string;
+  }[];
   readonly copiers: readonly SiteCopier[];
   readonly terminals: readonly SiteTerminal[];
   readonly boxes: readonly SiteBox[];
@@ -21,28 +26,29 @@ export function sortIntoPlaces({ printers, copiers, terminals, boxes }: Equipmen
   };
   const printersByName = new Map(printers.map((printer) => [printer.name, printer]));
   const ofTerminal = new Map<string | undefined, DevicePlace>();
-  const ofPrinter = new Map<string | undefined, { place: DevicePlace; rank: number }>();
+  const ofPrinter = new Map<string | undefined, DevicePlace>();
+  const named = new Map<string, DevicePlace>();
+  const nameOf = (title: string, site = ""): string => `${site} ${foldForSearch(title)}`;
 
-  // A terminal lists its nearest printer first. A printer stands where it comes earliest.
+  // A terminal lists its nearest printer first. Its other printers may stand anywhere.
   for (const terminal of terminals) {
     const nearest = printersByName.get(terminal.printers[0] ?? "");
-    const title =
-      nearest?.name === terminal.name && nearest.title !== nearest.name
-        ? nearest.title
-        : toTitle(terminal.name);
+    const isNamesake = nearest?.name === terminal.name && nearest.title !== nearest.name;
+    const title = nearest?.place ?? (isNamesake ? nearest.title : toTitle(terminal.name));
     const place = open(`terminal ${terminal.name}`, title, nearest?.site);
     place.terminal = terminal;
     ofTerminal.set(terminal.name, place);
-    for (const [rank, name] of terminal.printers.entries())
-      if (rank < (ofPrinter.get(name)?.rank ?? Infinity)) ofPrinter.set(name, { place, rank });
+    named.set(nameOf(title, nearest?.site), place);
+    if (nearest && !ofPrinter.has(nearest.name)) ofPrinter.set(nearest.name, place);
   }
-  for (const { name, title, site } of printers) {
-    const place = ofPrinter.get(name)?.place ?? open(`printer ${name}`, title, site);
+  for (const { name, title, place: placeTitle = title, site } of printers) {
+    const key = nameOf(placeTitle, site);
+    const place = ofPrinter.get(name) ?? named.get(key) ?? open(`printers ${key}`, placeTitle, site);
     place.printers.push(name);
-    ofPrinter.set(name, { place, rank: 0 });
+    ofPrinter.set(name, place);
   }
   for (const copier of copiers) {
-    const known = ofPrinter.get(copier.printer)?.place ?? ofTerminal.get(copier.terminal);
+    const known = ofPrinter.get(copier.printer) ?? ofTerminal.get(copier.terminal);
     (known ?? open(`copier ${copier.name}`, copier.title)).copiers.push(copier);
   }
 

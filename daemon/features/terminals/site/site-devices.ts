@@ -48,11 +48,17 @@ export async function listPlaces(context: TerminalsContext, language: Language):
       const box = (devices[0] ?? atBoxes[0])?.box;
       return { ...buildTerminalView(context, terminal, language), devices, ...defined({ box }) };
     }),
-    printers: await mapInTurns(accounting.query({ name: "printers" }), ({ name, title = name, site }) => ({
-      name,
-      title,
-      ...defined({ site: site && accounting.query({ name: "unit-title", kind: "site", unit: site }) }),
-    })),
+    printers: await mapInTurns(
+      accounting.query({ name: "printers" }),
+      ({ name, title = name, place, site }) => ({
+        name,
+        title,
+        ...defined({
+          place,
+          site: site && accounting.query({ name: "unit-title", kind: "site", unit: site }),
+        }),
+      }),
+    ),
     copiers: accounting.query({ name: "copiers" }).map((copier) => {
       const { name, title = name, printer, terminal, box = context.box } = copier;
       return {

@@ -23,6 +23,7 @@ import {
   accountingCodesFrom,
   deviceIdentitiesFrom,
   hasLevel,
+  printerPlacesFrom,
   userProfilesFrom,
   statedColorFrom,
 } from "../../feature-levels.ts";
@@ -53,6 +54,7 @@ export interface PrinterCommands {
       uri: string;
       price?: PriceName;
       title?: string;
+      place?: string;
       comment?: string;
       snmp?: SnmpReader | "none";
       /** Opening hours. If none are listed, the printer is always open. */
@@ -114,6 +116,7 @@ function setPrinter(command: Command<"set-printer">, view: View): Done | Refusal
     return refuse("upgrade-under-way");
   if (/[?&]color=yes|^usb:.*[?&]color=/.test(command.uri) && !hasLevel(view, statedColorFrom))
     return refuse("upgrade-under-way");
+  if (command.place && !hasLevel(view, printerPlacesFrom)) return refuse("upgrade-under-way");
   if (typeof command.accounting === "object" && !hasLevel(view, accountingCodesFrom))
     return refuse("upgrade-under-way");
   const before = view.get(keys.printer(command.printer));
@@ -203,7 +206,7 @@ function moveCopiers(command: Command<"set-printer">, view: View, before: Printe
 }
 
 /** Printer settings that are omitted from the record when empty. */
-const optionalFields = ["comment", "title", "cleared", "site", "groups", "pinNeeded"] as const;
+const optionalFields = ["comment", "title", "cleared", "site", "groups", "pinNeeded", "place"] as const;
 type OptionalField = (typeof optionalFields)[number];
 type OptionalSettings = Pick<Printer, OptionalField>;
 

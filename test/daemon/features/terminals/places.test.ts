@@ -9,7 +9,7 @@ test("each printer and copier stands in one place, and a box in each place that 
   const places = sortIntoPlaces({
     printers: ["a", "b", "attic"].map((name) => ({ name, title: name })),
     terminals: [
-      { ...terminal, name: "hall", printers: ["a", "b"] },
+      { ...terminal, name: "hall", printers: ["a", "b", "attic"] },
       { ...terminal, name: "reading-room", printers: ["b", "a"] },
     ],
     copiers: [
@@ -31,6 +31,26 @@ test("each printer and copier stands in one place, and a box in each place that 
       ["Lone", "lone"],
       ["Reading room", "b", "same", "one"],
       ["", "spare"],
+    ],
+  );
+});
+
+test("printers of one site that name the same place share its row, which takes that name", () => {
+  const places = sortIntoPlaces({
+    printers: [
+      { name: "a", title: "Laser", place: "Entrée" },
+      { name: "b", title: "Colour", place: "entree" },
+      { name: "c", title: "Laser", place: "Entrée", site: "Annexe" },
+    ],
+    terminals: [{ name: "hall", printers: ["a"], version: 1, screens: 0, devices: [] }],
+    copiers: [],
+    boxes: [],
+  });
+  assert.deepEqual(
+    places.map(({ title, terminal, printers }) => [title, terminal?.name, printers]),
+    [
+      ["Entrée", "hall", ["a", "b"]],
+      ["Entrée", undefined, ["c"]],
     ],
   );
 });
