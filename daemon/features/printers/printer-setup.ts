@@ -48,10 +48,10 @@ export async function savePrinter(
   const accounting = input && parsePrinterAccounting(context.secrets, input, { uri, before, isMoved });
   if (isRefusal(accounting)) return accounting;
   const changed = {
+    ...restoreRemovedSettings(context, uri, sealedSettings),
     ...rest,
     ...open,
     uri,
-    ...restoreRemovedSettings(context, uri, sealedSettings),
     ...defined({ groups, accounting }),
     ...(await describeAnsweringDevice(context, saved, uri)),
   };
@@ -76,13 +76,26 @@ export function probePrinter(
   );
 }
 
+const keptFields = [
+  "uri",
+  "snmp",
+  "accounting",
+  "evidence",
+  "countsNothing",
+  "site",
+  "place",
+  "groups",
+  "open",
+  "cleared",
+  "pinNeeded",
+] as const;
+
 /**
- * Removes a printer. The result's `kept` holds the printer's passwords and calibration, encrypted, so that
+ * Removes a printer. The result's `kept` holds the printer's settings and calibration, encrypted, so that
  * the removal can be undone.
  */
 export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
-  const { uri, snmp, accounting, evidence, countsNothing } =
-    core.accounting.query({ name: "printer", printer: name }) ?? {};
+  const printer = core.accounting.query({ name: "printer", printer: name });
   const usedBy = core.accounting
     .query({ name: "queues" })
     .filter((queue) => queue.printers.includes(name))
@@ -90,7 +103,7 @@ export async function removePrinter(core: Core, name: PrinterName, by: Actor) {
   const outcome = await core.accounting.execute({ name: "remove-printer", by, printer: name, usedBy });
   if (isRefusal(outcome)) return outcome;
   const sealedSettings = core.secrets.seal(
-    JSON.stringify({ uri, snmp, accounting, evidence, countsNothing }),
+    JSON.stringify(Object.fromEntries(keptFields.map((field) => [field, printer?.[field]]))),
   );
   return { ...outcome, kept: sealedSettings };
 }
@@ -102,14 +115,14 @@ export const describeSnmpProblem = (
   snmp && say(language, "doctor.printer-snmp", { name, reason: reasonSentence(language, snmp) ?? snmp });
 
 /**
- * When a removed printer is added again at the same address, restores its passwords and calibration. They
+ * When a removed printer is added again at the same address, restores its settings and calibration. They
  * come from the encrypted value that the removal returned.
  */
 function restoreRemovedSettings(
   { secrets }: Core,
   uri: string,
   sealed = "",
-): Pick<Printer, "snmp" | "accounting" | "evidence" | "countsNothing"> {
+): Partial<Pick<Printer, (typeof keptFields)[number]>> {
   const text = secrets.unseal(sealed) ?? "";
   const { uri: previousUri, ...settings }: Partial<Printer> = text.startsWith("{") ? JSON.parse(text) : {};
   return previousUri === uri ? settings : {};

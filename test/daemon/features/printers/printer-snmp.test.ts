@@ -72,6 +72,7 @@ test("restoring a removed printer at the same address brings back its SNMP user 
   const annex = "/api/v1/printers/annex";
   const uri = "folder:/srv/annex";
   await requestApi(it.socket, "PUT", annex, { body: { uri, snmp: { user: "quoin", password, encryption } } });
+  await requestApi(it.socket, "PUT", annex, { body: { uri, place: "Attic", pinNeeded: true } });
   const evidence = { perCopy: true, countsBlankBacks: false, calibratedAt: 7 };
   it.box.world.must({
     name: "report-printer",
@@ -89,5 +90,6 @@ test("restoring a removed printer at the same address brings back its SNMP user 
   await requestApi(it.socket, "DELETE", annex);
   await requestApi(it.socket, "PUT", annex, { body: { uri, kept: json.kept } });
   assert.deepEqual([known()?.snmp, known()?.evidence], [before?.snmp, evidence]);
+  assert.deepEqual([known()?.place, known()?.pinNeeded], ["Attic", true]);
   assert.ok(before?.snmp?.keys);
 });
