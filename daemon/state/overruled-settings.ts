@@ -43,7 +43,13 @@ function joinParts(parts: readonly (Overruling | undefined)[]): Overruling[] {
 function isRuledOut(name: PrinterFunction, samples: SamplePrints): boolean {
   const ink = name === "print" ? "black" : name === "print-color" ? "color" : undefined;
   if (!ink || samples.listAllowed(ink).some(() => true)) return false;
-  return samples.decide(ink).some(({ refusal }) => refusal?.refused === "rule-refuses");
+  return samples
+    .decide(ink)
+    .some(
+      ({ refusal, print }) =>
+        refusal?.refused === "rule-refuses" ||
+        (ink === "color" && print?.ruled.applied.some(({ action }) => action.do === "black")),
+    );
 }
 
 function compareRights(

@@ -64,6 +64,10 @@ const cases: Readonly<Record<string, readonly [readonly Step[], ...RegExp[]]>> =
     /prints on their department's budget/,
     /losses: $/m,
   ],
+  "the right to colour has no effect while a rule prints everything in black": [
+    [right("G", { "print-color": true }), rule({ groups: ["G"] }, { do: "black" }), eve],
+    /losses: right for 1: a rule wins/,
+  ],
   "an offer has no effect while a budget pays": [
     [budget("department/D"), quota("group/G", { pages: 5, offered: true }), payer("G", "department"), eveInD],
     /losses: quota for 1: a budget or the establishment already pays/,

@@ -37,10 +37,11 @@ export function Setting({ children, ...setting }: SettingProps & { readonly chil
   );
 }
 
-export function Exceptions({ card }: CardProps) {
+export function Exceptions({ card, about }: CardProps & { readonly about: readonly string[] }) {
   const words = useWords();
   const total = useOverview().printers.length;
   return card.exceptions.map((exception) => {
+    if (!about.includes(exception.about)) return null;
     const what = describeException(words, exception, total);
     const pick = ({ exceptions }: Card) =>
       exceptions.find((each) => describeException(words, each, total) === what);

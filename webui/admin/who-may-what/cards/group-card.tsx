@@ -60,12 +60,13 @@ export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
           <div className={classes.sentences}>
             <QuotaSentences card={card} />
             {isEverybody ? <PriceSentences /> : <PayerSentences card={card} />}
+            <Exceptions card={card} about={["payer", "quotas"]} />
             <RightSentences card={card} />
             <PrintersSentence card={card} />
+            <Exceptions card={card} about={["printers"]} />
             <ShareSentences card={card} />
             <RuleSentences card={card} open={(id) => setOpenRule({ id })} />
             <ParentsSentence card={card} />
-            <Exceptions card={card} />
             {card.isUnpaid && <p className={classes.quiet}>{say("may.unpaid")}</p>}
           </div>
           <Allowed to="local.change">
