@@ -347,7 +347,7 @@ export const configSchema = section({
       .regex(/^https?:\/\/[^\s/]+\/\S+$/)
       .optional()
       .meta({
-        what: "Address of an update on a server of the site's own, where boxes look every night, in turns; absent: none.",
+        what: "Address of an update on a server of the site's own, where boxes look every night, in turns; each box puts x64 or arm64 for `{arch}`; absent: none.",
         mustBe: "the http:// or https:// address of a file",
         example: "https://files.site.example/quoin.update",
       }),

@@ -1,11 +1,12 @@
 // Writes `quoin-VERSION.container.tar`, an image that Podman and Docker load, and its list of components. It
-// needs neither a registry nor a container engine. Run `npm run container -- [--office] [--fresh] [--packages
-// FOLDER] [FOLDER]` as root, on Debian.
+// needs neither a registry nor a container engine. Run `npm run container -- [--arch arm64] [--office] [--fresh]
+// [--packages FOLDER] [FOLDER]` as root, on Debian for x86-64.
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import about from "../package.json" with { type: "json" };
+import { parseArchitecture } from "./architectures.ts";
 import { digestOf, endFailuresWithSentence, requireBuildTime } from "./build-command.ts";
 import { formatCycloneDx } from "./components/cyclonedx.ts";
 import { listSystemPackages } from "./components/debian.ts";
@@ -35,28 +36,38 @@ const config = {
 
 endFailuresWithSentence();
 const { values, positionals } = parseArgs({
-  options: { office: { type: "boolean" }, fresh: { type: "boolean" }, packages: { type: "string" } },
+  options: {
+    arch: { type: "string" },
+    office: { type: "boolean" },
+    fresh: { type: "boolean" },
+    packages: { type: "string" },
+  },
   allowPositionals: true,
 });
+const architecture = parseArchitecture(values.arch);
 const root = join(import.meta.dirname, "..");
 const out = resolve(positionals[0] ?? root);
 const tree = join(root, ".image/container");
-const packageCache = resolve(values.packages ?? join(root, ".image/packages-container"));
-const tag = values.office ? `${about.version}-office` : about.version;
+const packageCache = resolve(
+  values.packages ?? join(root, `.image/packages-container${architecture.fileSuffix}`),
+);
+const editionSuffix = values.office ? "-office" : "";
+const tag = `${about.version}${editionSuffix}`;
 const madeAt = requireBuildTime(values);
 
-prepareMachine("the container");
+prepareMachine("the container", architecture);
 await mkdir(out, { recursive: true });
 if (values.fresh) await emptyCache(packageCache);
 await installSystem({
+  architecture,
   tree,
   packageCache,
   packages: [...containerPackages, ...(values.office ? officePackages : [])],
   hooks: ['--customize-hook="$SOURCES/container/customize.sh" "$1"'],
   madeAt,
 });
-const file = join(out, `quoin-${tag}.container.tar`);
-await writeImageArchive(file, { tree, tag, config, madeAt });
+const file = join(out, `quoin-${about.version}${architecture.fileSuffix}${editionSuffix}.container.tar`);
+await writeImageArchive(file, { architecture, tree, tag, config, madeAt });
 const components = [...readProductComponents(tree), ...listSystemPackages(tree)];
 await writeFile(
   `${file}.cdx.json`,

@@ -8,6 +8,7 @@ import { basename, dirname, join, relative, sep } from "node:path";
 import process from "node:process";
 import { parseArgs } from "node:util";
 import about from "../package.json" with { type: "json" };
+import { parseArchitecture } from "./architectures.ts";
 import { digestOf, endFailuresWithSentence, findBuildTime } from "./build-command.ts";
 import { formatCycloneDx } from "./components/cyclonedx.ts";
 import { listServerPackages } from "./components/debian.ts";
@@ -30,13 +31,14 @@ const { values, positionals } = parseArgs({
   options: { arch: { type: "string" }, quick: { type: "boolean" } },
   allowPositionals: true,
 });
+const architecture = parseArchitecture(values.arch);
 const madeAt = findBuildTime();
 const out = positionals[0] ?? root;
 // The keyring proves the etcd that is fetched from Debian.
 if (process.env["QUOIN_ETCD"] === undefined)
   requirePackages("the package", ["debian-archive-keyring", "dpkg"]);
 await mkdir(out, { recursive: true });
-const { architecture, processor, project, node, etcd } = await fetchProcessorParts(values.arch);
+const { project, node, etcd } = await fetchProcessorParts(architecture);
 
 /** Programs without which a box refuses some kinds of document, and the fonts for plain text and for names. */
 const dependencies = [
@@ -97,7 +99,7 @@ async function installFile(from: string, to: string, mode = 0o644): Promise<void
 }
 
 /** Matches the prebuilt binaries for other systems and processors that npm packages include. */
-const otherMachines = new RegExp(`/prebuilds/(?!(\\w+-)?linux-${processor}$)[^/]+$`);
+const otherMachines = new RegExp(`/prebuilds/(?!(\\w+-)?linux-${architecture.node}$)[^/]+$`);
 
 /**
  * Matches the sources, documentation, tests, browser builds and font weights that npm packages include and a
@@ -150,7 +152,7 @@ async function bytesIn(folder: string): Promise<number> {
 
 const buildControlFile = (bytes: number): string => `Package: quoin
 Version: ${about.version}
-Architecture: ${architecture}
+Architecture: ${architecture.debian}
 Maintainer: Quoin <quoin@localhost>
 Installed-Size: ${Math.ceil(bytes / 1024)}
 Depends: ${dependencies.join(", ")}
@@ -209,7 +211,7 @@ await writeFile(join(tree, "DEBIAN/control"), buildControlFile(await bytesIn(tre
 // Modes must not depend on the umask of the build or the checkout: the box's user has to read every file.
 execFileSync("chmod", ["--recursive", "u=rwX,go=rX,a-s", tree]);
 
-const file = join(out, `quoin_${about.version}_${architecture}.deb`);
+const file = join(out, `quoin_${about.version}_${architecture.debian}.deb`);
 const packing = values.quick ? ["-Znone"] : ["-Zxz", "-z6"];
 execFileSync("dpkg-deb", ["--root-owner-group", ...packing, "--build", tree, file], {
   stdio: ["ignore", 2, 2],

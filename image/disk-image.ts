@@ -1,6 +1,6 @@
-// Writes `quoin-VERSION.img`, a disk image to flash on an x86-64 computer, and `quoin-VERSION.update`, the
-// same system as an update for running boxes. Run `npm run image -- [--office] [--touch] [--fresh] [--twice]
-// [--packages FOLDER] [--key FILE] [FOLDER]` as root, on Debian.
+// Writes `quoin-VERSION.img`, a disk image to flash on a computer, and `quoin-VERSION.update`, the same system
+// as an update for running boxes. Run `npm run image -- [--arch arm64] [--office] [--touch] [--fresh] [--twice]
+// [--packages FOLDER] [--key FILE] [FOLDER]` as root, on Debian for x86-64.
 import { execFileSync } from "node:child_process";
 import { createPrivateKey, createPublicKey, generateKeyPairSync } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
@@ -12,18 +12,14 @@ import { parseArgs } from "node:util";
 import { defined } from "../daemon/domain/defined.ts";
 import { signUpdateHeader } from "../daemon/update-format/bundle.ts";
 import about from "../package.json" with { type: "json" };
+import { parseArchitecture } from "./architectures.ts";
 import { digestOf, endFailuresWithSentence, logProgress, requireBuildTime } from "./build-command.ts";
 import { formatCycloneDx, formatPackageTable } from "./components/cyclonedx.ts";
 import { listLoaderPackages, listSystemPackages } from "./components/debian.ts";
 import { readProductComponents } from "./components/product.ts";
 import { installSystem, prepareMachine, requireReadableByAll } from "./debian-system.ts";
-import {
-  emptyCache,
-  loaderPackages,
-  officePackages,
-  systemPackages,
-  touchPackages,
-} from "./disk/packages.ts";
+import { loaderPackagesOf } from "./disk/loader.ts";
+import { emptyCache, officePackages, systemPackages, touchPackages } from "./disk/packages.ts";
 import { slotBytes, writeDisk } from "./disk/partitions.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -31,6 +27,7 @@ const root = join(import.meta.dirname, "..");
 endFailuresWithSentence();
 const { values, positionals } = parseArgs({
   options: {
+    arch: { type: "string" },
     office: { type: "boolean" },
     touch: { type: "boolean" },
     fresh: { type: "boolean" },
@@ -40,18 +37,20 @@ const { values, positionals } = parseArgs({
   },
   allowPositionals: true,
 });
+const architecture = parseArchitecture(values.arch);
 const out = resolve(positionals[0] ?? root);
 const work = join(root, ".image");
 const edition = (["office", "touch"] as const).filter((each) => values[each]).join("-") || undefined;
-const withEdition = (name: string): string => (edition === undefined ? name : `${name}-${edition}`);
-const packageCache = resolve(values.packages ?? join(work, withEdition("packages")));
+const variant = `${architecture.fileSuffix}${edition === undefined ? "" : `-${edition}`}`;
+const packageCache = resolve(values.packages ?? join(work, `packages${variant}`));
 /** The Debian packages to install besides Quoin's own. */
 const packages = [
+  `linux-image-${architecture.debian}`,
   ...systemPackages,
   ...(values.touch ? touchPackages : []),
   ...(values.office ? officePackages : []),
 ];
-const tree = join(work, "system");
+const tree = join(work, `system${architecture.fileSuffix}`);
 const madeAt = requireBuildTime(values);
 const release = { version: about.version, built: madeAt, ...defined({ edition }) };
 
@@ -88,7 +87,7 @@ async function writeUpdate(
 ): Promise<void> {
   const { size: bytes } = await stat(squashed);
   const header = signUpdateHeader(
-    { ...release, architecture: "x64", bytes, sha256: await digestOf(squashed) },
+    { ...release, architecture: architecture.node, bytes, sha256: await digestOf(squashed) },
     key,
   );
   await writeFile(file, header);
@@ -97,12 +96,13 @@ async function writeUpdate(
 
 /** Builds the system, with its kernel, as one read-only squashfs file. */
 async function buildSystem(key: ReturnType<typeof createPrivateKey>): Promise<string> {
-  const file = join(work, "system.squashfs");
+  const file = `${tree}.squashfs`;
   const hooks = [
     '--essential-hook=cp --recursive "$SOURCES/disk/tree/etc/initramfs-tools" "$1/etc/"',
     `--customize-hook="$SOURCES/disk/customize.sh" "$1" ${values.touch ? "touch" : ""}`,
   ];
-  await installSystem({ tree, packageCache, packages, fetchOnly: loaderPackages, hooks, madeAt });
+  const fetchOnly = loaderPackagesOf(architecture).map(({ name }) => name);
+  await installSystem({ architecture, tree, packageCache, packages, fetchOnly, hooks, madeAt });
   await writeReleaseFiles(key);
   await rm(file, { force: true });
   const packing = [
@@ -130,18 +130,18 @@ async function build(folder: string): Promise<readonly string[]> {
   await mkdir(folder, { recursive: true });
   const key = await loadSigningKey();
   const squashed = await buildSystem(key);
-  const name = withEdition(`quoin-${about.version}`);
+  const name = `quoin-${about.version}${variant}`;
   const [image, update, list] = ["img", "update", "packages.txt"].map((end) =>
     join(folder, `${name}.${end}`),
   ) as [string, string, string];
   const components = [
     ...readProductComponents(tree),
     ...listSystemPackages(tree),
-    ...(await listLoaderPackages(tree, packageCache)),
+    ...(await listLoaderPackages(tree, packageCache, architecture)),
   ];
   await writeFile(list, formatPackageTable(components));
   await writeUpdate(update, squashed, key);
-  await writeDisk(image, { packages: packageCache, system: squashed, madeAt });
+  await writeDisk(image, { architecture, packages: packageCache, tree, system: squashed, madeAt });
   const cycloneDx = `${image}.cdx.json`;
   await writeFile(
     cycloneDx,
@@ -163,7 +163,7 @@ async function checkReproducible(files: readonly string[]): Promise<void> {
 }
 
 requireReadableByAll(join(import.meta.dirname, "disk"));
-prepareMachine("the image", ["dosfstools", "fdisk", "mtools", "squashfs-tools"]);
+prepareMachine("the image", architecture, ["dosfstools", "fdisk", "mtools", "squashfs-tools"]);
 await mkdir(work, { recursive: true });
 if (values.fresh) await emptyCache(packageCache);
 const files = await build(out);

@@ -2,18 +2,10 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Architecture } from "../architectures.ts";
+import { loaderPackagesOf } from "../disk/loader.ts";
 import { findPackageFile } from "../disk/packages.ts";
 import { type Component, formatPurl, type Part, partOf } from "./cyclonedx.ts";
-
-/**
- * Licences of the boot loader programs in the boot partition. They are listed here because the copyright
- * files of these Debian packages cover only the signatures, not the programs.
- */
-const loaderLicences = {
-  "grub-efi-amd64-signed": "GPL-3+",
-  "shim-helpers-amd64-signed": "BSD-2-Clause",
-  "shim-signed": "BSD-2-Clause",
-};
 
 const fields = ["Package", "Version", "Architecture", "source:Package", "source:Version"];
 const showFormat = `--showformat=${fields.map((field) => `\${${field}}`).join("\t")}\n`;
@@ -63,12 +55,16 @@ export function listSystemPackages(tree: string): readonly Component[] {
 }
 
 /** Lists the packages in `packageCache` from which the boot partition of the system in `tree` is made. */
-export const listLoaderPackages = (tree: string, packageCache: string): Promise<readonly Component[]> =>
+export const listLoaderPackages = (
+  tree: string,
+  packageCache: string,
+  architecture: Architecture,
+): Promise<readonly Component[]> =>
   Promise.all(
-    Object.entries(loaderLicences).map(async ([name, licence]) => {
+    loaderPackagesOf(architecture).map(async ({ name, licence }) => {
       const line = execFileSync(
         "dpkg-deb",
-        [showFormat, "--show", await findPackageFile(packageCache, name)],
+        [showFormat, "--show", await findPackageFile(packageCache, name, architecture)],
         { encoding: "utf8" },
       );
       return describePackage(line, readRelease(tree), "loader", [licence]);

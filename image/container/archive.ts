@@ -4,9 +4,11 @@ import { execFileSync } from "node:child_process";
 import { mkdir, mkdtemp, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { dateOf } from "../../daemon/runtime/clock.ts";
+import type { Architecture } from "../architectures.ts";
 import { digestOf } from "../build-command.ts";
 
 interface Image {
+  readonly architecture: Architecture;
   readonly tree: string;
   readonly tag: string;
   /** The `config` of an OCI image configuration. */
@@ -42,7 +44,10 @@ async function addBlob(layout: string, kind: string, write: (file: string) => un
 }
 
 /** Fills `layout`, and returns the names in it. */
-async function writeLayout(layout: string, { tree, tag, config, madeAt }: Image): Promise<readonly string[]> {
+async function writeLayout(
+  layout: string,
+  { architecture, tree, tag, config, madeAt }: Image,
+): Promise<readonly string[]> {
   await mkdir(join(layout, "blobs/sha256"), { recursive: true });
   const addJson = (kind: string, value: object): Promise<Descriptor> =>
     addBlob(layout, kind, (file) => writeFile(file, JSON.stringify(value)));
@@ -50,7 +55,7 @@ async function writeLayout(layout: string, { tree, tag, config, madeAt }: Image)
   const content = ["--exclude=./dev/*", "--exclude=./etc/apt", "--directory", tree, "."];
   const layer = await addBlob(layout, "layer.v1.tar", (file) => writeTar(file, madeAt, content));
   const created = dateOf(madeAt * 1000).toISOString();
-  const platform = { architecture: "amd64", os: "linux" };
+  const platform = { architecture: architecture.debian, os: "linux" };
   const configuration = await addJson("config.v1+json", {
     created,
     ...platform,

@@ -13,5 +13,5 @@ touch "$new/etc/resolv.conf" "$new/etc/hostname"
 # Nothing in the container needs to become root.
 find "$new/usr" -xdev -type f -perm /6000 -exec chmod ug-s {} +
 
-strip --strip-unneeded "$new/usr/lib/quoin/bin/node"
+"$STRIP" --strip-unneeded "$new/usr/lib/quoin/bin/node"
 rm -rf "$new/usr/share/fonts/X11/Type1" "$new"/var/cache/ldconfig "$new"/var/log/*

@@ -40,6 +40,9 @@ rm -f "$new/var/lib/dbus/machine-id"
 mv "$new"/boot/vmlinuz-* "$new/boot/vmlinuz"
 mv "$new"/boot/initrd.img-* "$new/boot/initrd.img"
 rm -f "$new"/boot/System.map-* "$new"/boot/config-* "$new"/vmlinuz* "$new"/initrd.img*
+# A board's firmware brings its own device tree, but that of a Raspberry Pi reads one from the boot partition (loader.ts).
+find "$new"/usr/lib -name 'bcm2711-rpi-4*.dtb' -exec cp {} "$new/boot/" \;
+rm -rf "$new"/usr/lib/linux-image-*
 
 # Drivers for what no box has: virtual machines of its own, sound, radio, television, graphics cards, and the network cards and disk arrays of
 # data centres.
@@ -55,7 +58,7 @@ done
 chroot "$new" depmod "$(basename "$(dirname "$modules")")"
 
 # Names for debuggers, and fonts of X servers: other programs read the same ones in type1/.
-strip --strip-unneeded "$new/usr/lib/quoin/bin/node"
+"$STRIP" --strip-unneeded "$new/usr/lib/quoin/bin/node"
 rm -rf "$new/usr/share/fonts/X11/Type1"
 
 # Only the compiled form is read.

@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { link, mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Architecture } from "../architectures.ts";
 
 const keyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
 const sources = [
@@ -21,11 +22,10 @@ export const ocrPackages = [
 ] as const;
 
 /**
- * Packages that a computer needs to boot and run as a box. Those for handling documents are listed in
- * debian-package.ts.
+ * Packages that a computer needs to boot and run as a box, besides its kernel. Those for handling documents are
+ * listed in debian-package.ts.
  */
 export const systemPackages = [
-  "linux-image-amd64",
   "initramfs-tools",
   "zstd",
   "systemd-sysv",
@@ -68,11 +68,6 @@ export const containerPackages = [
 export const officePackages = ["libreoffice-calc", "libreoffice-impress", "libreoffice-writer"] as const;
 /** Packages for showing a terminal on a touch screen. */
 export const touchPackages = ["cage", "chromium", "libgl1-mesa-dri", "seatd"] as const;
-/**
- * Packages for Secure Boot. Debian's signed programs are copied from them to the boot partition; they are not
- * installed.
- */
-export const loaderPackages = ["shim-signed", "shim-helpers-amd64-signed", "grub-efi-amd64-signed"] as const;
 
 /**
  * Fetches the packages and all their dependencies into `folder`, without touching the machine's own apt
@@ -80,6 +75,7 @@ export const loaderPackages = ["shim-signed", "shim-helpers-amd64-signed", "grub
  */
 export async function fetchPackages(
   folder: string,
+  { debian }: Architecture,
   names: readonly string[],
   loader: readonly string[],
 ): Promise<void> {
@@ -88,7 +84,7 @@ export async function fetchPackages(
   for (const place of ["lists/partial", "archives/partial", "loader"])
     await mkdir(join(work, place), { recursive: true });
   const stanza = ({ uri, suites }: (typeof sources)[number]): string =>
-    `Types: deb\nURIs: ${uri}\nSuites: ${suites}\nComponents: main\nSigned-By: ${keyring}\n`;
+    `Types: deb\nURIs: ${uri}\nSuites: ${suites}\nComponents: main non-free-firmware\nSigned-By: ${keyring}\n`;
   await writeFile(join(work, "debian.sources"), sources.map(stanza).join("\n"));
   await writeFile(join(work, "status"), "");
   const aptSettings = {
@@ -102,8 +98,8 @@ export async function fetchPackages(
     "Dir::Etc::sourcelist": join(work, "debian.sources"),
     "Dir::Etc::sourceparts": "-",
     "Dir::Etc::preferencesparts": join(work, "loader"),
-    "APT::Architecture": "amd64",
-    "APT::Architectures": "amd64",
+    "APT::Architecture": debian,
+    "APT::Architectures": debian,
     "APT::Sandbox::User": "",
     "APT::Install-Recommends": "false",
   };
@@ -154,9 +150,17 @@ export const dependenciesOf = (file: string, fields: readonly string[]): readonl
       .filter((name) => name !== ""),
   );
 
+/** One folder may hold the packages of both architectures. */
+export const isFileOfPackage = (file: string, name: string, { debian }: Architecture): boolean =>
+  file.startsWith(`${name}_`) && [debian, "all"].some((each) => file.endsWith(`_${each}.deb`));
+
 /** Finds the file of a package in the folder; throws where it is missing. */
-export const findPackageFile = async (folder: string, name: string): Promise<string> => {
-  const file = (await readdir(folder)).find((each) => each.startsWith(`${name}_`));
+export const findPackageFile = async (
+  folder: string,
+  name: string,
+  architecture: Architecture,
+): Promise<string> => {
+  const file = (await readdir(folder)).find((each) => isFileOfPackage(each, name, architecture));
   if (file === undefined) throw new Error(`${folder} holds no package ${name}`);
   return join(folder, file);
 };

@@ -3,44 +3,52 @@
 // second slot and the data partition, sized to fit the real disk. Writing the image needs neither root nor
 // loop devices.
 import { execFileSync } from "node:child_process";
-import { copyFile, mkdir, mkdtemp, rm, truncate, utimes, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, mkdtemp, readdir, rm, truncate, utimes, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import process from "node:process";
 import { formatGrubEnvironment } from "../../daemon/update-format/boot-choice.ts";
+import type { Architecture } from "../architectures.ts";
+import { loaderPackagesOf, loaderSettingsOf } from "./loader.ts";
 import { findPackageFile } from "./packages.ts";
 
 const sectorBytes = 512;
 const sectorsPerMiB = (1 << 20) / sectorBytes;
-const boot = { start: sectorsPerMiB, size: 64 * sectorsPerMiB };
 export const slotBytes = 2 ** 31;
-const slot = { start: boot.start + boot.size, size: slotBytes / sectorBytes };
-const totalSectors = slot.start + slot.size + sectorsPerMiB;
+/** Many ARM boards read their firmware from the first 16 MiB of the same card. */
+export const bootStartMiB = { amd64: 1, arm64: 16 };
+/** The type that systemd-repart means by `Type=root`. */
+const slotTypes = {
+  amd64: "4F68BCE3-E8CD-4DB1-96E7-FBCAF984B709",
+  arm64: "B921B045-1DF0-41C3-AF44-4C6F280D3FAE",
+};
 
-const table = `label: gpt
+function planDisk({ debian }: Architecture) {
+  const boot = { start: bootStartMiB[debian] * sectorsPerMiB, size: 64 * sectorsPerMiB };
+  const slot = { start: boot.start + boot.size, size: slotBytes / sectorBytes };
+  const table = `label: gpt
 label-id: 5b0dbb0c-6f3c-4c0e-9a51-7a8f5d2a4c01
 start=${boot.start}, size=${boot.size}, type=C12A7328-F81F-11D2-BA4B-00A0C93EC93B, uuid=5b0dbb0c-6f3c-4c0e-9a51-7a8f5d2a4c02, name=quoin-boot
-start=${slot.start}, size=${slot.size}, type=4F68BCE3-E8CD-4DB1-96E7-FBCAF984B709, uuid=5b0dbb0c-6f3c-4c0e-9a51-7a8f5d2a4c03, name=quoin-a
+start=${slot.start}, size=${slot.size}, type=${slotTypes[debian]}, uuid=5b0dbb0c-6f3c-4c0e-9a51-7a8f5d2a4c03, name=quoin-a
 `;
-
-/**
- * The boot loader's files as [package, source, target]. Firmware trusts Debian's signed shim, and every
- * firmware looks in \EFI\BOOT.
- */
-const loaderFiles = [
-  ["shim-signed", "usr/lib/shim/shimx64.efi.signed", "EFI/BOOT/BOOTX64.EFI"],
-  ["shim-helpers-amd64-signed", "usr/lib/shim/mmx64.efi.signed", "EFI/BOOT/mmx64.efi"],
-  ["grub-efi-amd64-signed", "usr/lib/grub/x86_64-efi-signed/grubx64.efi.signed", "EFI/BOOT/grubx64.efi"],
-] as const;
+  return { boot, slot, table, totalSectors: slot.start + slot.size + sectorsPerMiB };
+}
 
 interface DiskParts {
+  readonly architecture: Architecture;
   readonly packages: string;
+  /** The system as a folder, and as the file that goes into the slot. */
+  readonly tree: string;
   readonly system: string;
   /** The timestamp given to every file, in seconds since 1970. */
   readonly madeAt: number;
 }
 
-export async function writeDisk(file: string, { packages, system, madeAt }: DiskParts): Promise<void> {
+export async function writeDisk(
+  file: string,
+  { architecture, packages, tree, system, madeAt }: DiskParts,
+): Promise<void> {
+  const { boot, slot, table, totalSectors } = planDisk(architecture);
   const work = await mkdtemp(join(tmpdir(), "quoin-boot-"));
   const put = async (name: string, write: (path: string) => Promise<void>): Promise<void> => {
     const path = join(work, "files", name);
@@ -52,11 +60,17 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
       await utimes(folder, madeAt, madeAt);
   };
   try {
-    for (const [name, from, to] of loaderFiles) {
-      execFileSync("dpkg-deb", ["--extract", await findPackageFile(packages, name), join(work, name)]);
-      await put(to, (path) => copyFile(join(work, name, from), path));
+    for (const { name, files } of loaderPackagesOf(architecture)) {
+      execFileSync("dpkg-deb", [
+        "--extract",
+        await findPackageFile(packages, name, architecture),
+        join(work, name),
+      ]);
+      for (const [to, from] of Object.entries(files))
+        await put(to, (path) => copyFile(join(work, name, from), path));
     }
-    await put("EFI/debian/grub.cfg", (path) => copyFile(join(import.meta.dirname, "grub.cfg"), path));
+    for (const [to, from] of Object.entries(loaderSettingsOf(architecture, tree)))
+      await put(to, (path) => copyFile(from, path));
     await put("EFI/debian/grubenv", (path) =>
       writeFile(path, formatGrubEnvironment(new Map([["slot", "a"]]))),
     );
@@ -68,7 +82,8 @@ export async function writeDisk(file: string, { packages, system, madeAt }: Disk
       env,
       stdio: ["ignore", "ignore", 2],
     });
-    execFileSync("mcopy", ["-s", "-m", "-i", partition, join(work, "files", "EFI"), "::"], {
+    const entries = (await readdir(join(work, "files"))).sort().map((name) => join(work, "files", name));
+    execFileSync("mcopy", ["-s", "-m", "-i", partition, ...entries, "::"], {
       env,
       stdio: ["ignore", 2, 2],
     });

@@ -2,10 +2,11 @@
 import { type IncomingMessage, request } from "node:http";
 import { text as readText } from "node:stream/consumers";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
+import { scaleDeadline } from "./guest.ts";
 
 /** Timeouts for a response from the emulated machine, and for uploading an update to it. */
-const answerMs = 60_000;
-const documentMs = 900_000;
+const answerMs = scaleDeadline(60_000);
+const documentMs = scaleDeadline(900_000);
 
 export class RemoteBox {
   readonly #origin: string;
@@ -21,7 +22,7 @@ export class RemoteBox {
     const until = clock.monotonic() + withinMs;
     for (;;) {
       const isThere = await fetch(`${this.#origin}/api/v1/setup`, {
-        signal: AbortSignal.timeout(10_000),
+        signal: AbortSignal.timeout(scaleDeadline(10_000)),
       }).then(
         (answer) => answer.ok,
         () => false,

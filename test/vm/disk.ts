@@ -37,13 +37,13 @@ async function isReadable(disk: string): Promise<boolean> {
  * `place`, and must restart after a power cut. If the USB stick already holds another box's key, that key
  * must be preserved.
  */
-export async function testWithoutTpm(site: Site, place: "stick" | "disk"): Promise<void> {
+export async function testWithoutTpm(site: Site, place: "stick" | "disk", cut: number): Promise<void> {
   const { box, folder, say } = site;
   const { key, recoveryKey } = await box.sendRequest<{ key?: string; recoveryKey?: string }>(
     "GET /api/v1/box/disk",
   );
   assert.equal(key, place);
-  await cutUnderLoad(site, 1, async () => {
+  await cutUnderLoad(site, cut, async () => {
     assert.equal(await isReadable(join(folder, "disk.img")), false, "the data is not encrypted");
     return site.start();
   });

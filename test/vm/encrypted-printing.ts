@@ -6,10 +6,11 @@ import { join } from "node:path";
 import { connect } from "node:tls";
 import { promisify } from "node:util";
 import { generateFixtures } from "../fixtures/make.ts";
+import { scaleDeadline } from "./guest.ts";
 import type { Site } from "./site.ts";
 
 const run = promisify(execFile);
-const limits = { timeout: 300_000, killSignal: "SIGKILL" } as const;
+const limits = { timeout: scaleDeadline(300_000), killSignal: "SIGKILL" } as const;
 
 /** Returns the security of the address that ipptool reached, as the box reports it. */
 async function askSecurity(...args: string[]): Promise<string | undefined> {

@@ -9,12 +9,11 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { formatGrubEnvironment } from "../../daemon/update-format/boot-choice.ts";
+import { bootStartMiB } from "../../image/disk/partitions.ts";
+import { guest } from "./guest.ts";
 
-/** Firmware with Microsoft's keys enrolled, as on retail machines. */
-const firmware = "/usr/share/OVMF/OVMF_CODE_4M.ms.fd";
-const variables = "/usr/share/OVMF/OVMF_VARS_4M.ms.fd";
 /** Offset of the boot partition in the image, in mtools syntax. */
-const bootPartition = "@@1M";
+const bootPartition = `@@${bootStartMiB[guest.architecture.debian]}M`;
 /** Address at which the virtual machine reaches this host's loopback. */
 export const hostAddress = "10.0.2.2";
 
@@ -46,7 +45,7 @@ export async function makeDisk({
   await truncate(base, diskBytes);
   const words = new Map([
     ["slot", "a"],
-    ["arguments", "console=ttyS0 systemd.journald.forward_to_console=1 mitigations=off"],
+    ["arguments", `console=${guest.serialPort} systemd.journald.forward_to_console=1 mitigations=off`],
   ]);
   await writeFile(join(folder, "grubenv"), formatGrubEnvironment(words));
   execFileSync("mcopy", [
@@ -56,7 +55,7 @@ export async function makeDisk({
     join(folder, "grubenv"),
     "::EFI/debian/grubenv",
   ]);
-  await copyFile(variables, join(folder, "variables.fd"));
+  await copyFile(guest.variables, join(folder, "variables.fd"));
 }
 
 interface Stick {
@@ -139,7 +138,7 @@ async function powerOn({
   const chip = ["-tpmdev", "emulator,id=tpm,chardev=tpm", "-device", "tpm-crb,tpmdev=tpm"];
   const more = hasTpm ? ["-chardev", `socket,id=tpm,path=${await startTpm(folder)}`, ...chip] : [];
   const child = spawn(
-    "qemu-system-x86_64",
+    guest.emulator,
     [
       ...options,
       ...more,
@@ -181,23 +180,17 @@ export class Machine {
     ports: { readonly http: number; readonly ipp: number },
   ): Promise<Machine> {
     const options = [
-      // Nehalem is the emulated CPU that boots fastest. -nodefaults omits the empty CD drive, which the
-      // system would wait for.
+      // -nodefaults omits the empty CD drive, which the system would wait for.
       "-nodefaults",
-      "-machine",
-      "q35,smm=on,i8042=off",
+      ...guest.options,
       "-accel",
       "tcg,thread=multi",
-      "-cpu",
-      "Nehalem",
       "-smp",
       "2",
       "-m",
       "1024",
-      "-global",
-      "driver=cfi.pflash01,property=secure,value=on",
       "-drive",
-      `if=pflash,unit=0,format=raw,readonly=on,file=${firmware}`,
+      `if=pflash,unit=0,format=raw,readonly=on,file=${guest.firmware}`,
       "-drive",
       `if=pflash,unit=1,format=raw,file=${join(folder, "variables.fd")}`,
       "-drive",
@@ -211,8 +204,6 @@ export class Machine {
       "qemu-xhci,id=xhci,p2=8",
       "-device",
       "i6300esb",
-      "-vga",
-      "std",
       "-display",
       "none",
       "-serial",

@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { startTimeServer } from "../fakes/site-servers.ts";
 import { baseOf, readerOf, readerPassword, startSlapd } from "../fakes/slapd.ts";
+import { scaleDeadline } from "./guest.ts";
 import { pollSlowly, type Site } from "./site.ts";
 
 /** The machine's network has restarted within this time. */
-const changeMs = 180_000;
+const changeMs = scaleDeadline(180_000);
 
 interface Trial {
   readonly ok: boolean;

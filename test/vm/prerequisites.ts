@@ -6,6 +6,7 @@ import { logProgress } from "../../image/build-command.ts";
 import { requirePackages } from "../../image/host-packages.ts";
 import about from "../../package.json" with { type: "json" };
 import { needsOwnNetwork } from "../setup/own-network.ts";
+import { guest } from "./guest.ts";
 
 const root = join(import.meta.dirname, "../..");
 const packages = [
@@ -15,8 +16,7 @@ const packages = [
   "dosfstools",
   "iproute2",
   "mtools",
-  "ovmf",
-  "qemu-system-x86",
+  ...guest.packages,
   "slapd",
   "squashfs-tools",
   "swtpm",
@@ -28,7 +28,8 @@ export function prepareHost(
   named: string | undefined,
   { usesBrowser }: { readonly usesBrowser: boolean },
 ): string {
-  const image = resolve(named ?? join(root, `quoin-${about.version}.img`));
+  const { debian, fileSuffix } = guest.architecture;
+  const image = resolve(named ?? join(root, `quoin-${about.version}${fileSuffix}.img`));
   if (named !== undefined && !existsSync(image)) throw new Error(`there is no image ${image}`);
   if (process.getuid?.() !== 0)
     throw new Error("the virtual machine gets a network of its own, which only root can make: use sudo");
@@ -37,9 +38,13 @@ export function prepareHost(
   if (lacking !== false) throw new Error(`the virtual machine ${lacking}`);
   if (!existsSync(image)) {
     logProgress("building the image first");
-    execFileSync(process.execPath, [join(root, "setup.mjs"), "--pages", "--", "image/disk-image.ts"], {
-      stdio: ["ignore", 2, 2],
-    });
+    execFileSync(
+      process.execPath,
+      [join(root, "setup.mjs"), "--pages", "--", "image/disk-image.ts", "--arch", debian],
+      {
+        stdio: ["ignore", 2, 2],
+      },
+    );
   }
   return image;
 }

@@ -4,7 +4,7 @@
 // guide instead, timing each step. `--keep` keeps the machine's folder, and `--kept FOLDER --steps card,coin`
 // runs single steps on such a folder. `--key stick` and `--key disk` test a computer without a TPM, and say
 // where its disk key is stored. Two steps run only if `--steps` names them: `vlan` waits for a network change
-// to be rolled back, and `rollout` updates the box as a cluster.
+// to be rolled back, and `rollout` updates the box as a cluster. `--arch arm64` emulates an ARM board.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
@@ -13,6 +13,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
+import { parseArchitecture } from "../../image/architectures.ts";
 import { endFailuresWithSentence } from "../../image/build-command.ts";
 import { checkListOf } from "../image/cyclonedx-schema.ts";
 import { RemoteBox } from "./box.ts";
@@ -20,6 +21,7 @@ import { coinAdapter, openCoinLine } from "./coins.ts";
 import { cutPower } from "./cuts.ts";
 import { moveDisk, otherKey, testWithoutTpm } from "./disk.ts";
 import { printEncrypted } from "./encrypted-printing.ts";
+import { guest } from "./guest.ts";
 import { followGuide } from "./guide.ts";
 import { plugAcmReader, plugPrinter } from "./late-devices.ts";
 import { hostAddress, Machine, makeDisk, makeStick } from "./machine.ts";
@@ -53,6 +55,7 @@ const root = join(import.meta.dirname, "../..");
 endFailuresWithSentence();
 const { values, positionals } = parseArgs({
   options: {
+    arch: { type: "string", default: "amd64" },
     cuts: { type: "string", default: "2" },
     pictures: { type: "boolean" },
     guide: { type: "boolean" },
@@ -63,8 +66,10 @@ const { values, positionals } = parseArgs({
   },
   allowPositionals: true,
 });
-const keyPlace = (["stick", "disk"] as const).find((each) => each === values.key);
-if (keyPlace !== values.key) throw new Error("--key is stick or disk");
+const { debian } = parseArchitecture(values.arch);
+const wantedKeyPlace = values.key ?? (guest.hasTpm ? undefined : "disk");
+const keyPlace = (["stick", "disk"] as const).find((each) => each === wantedKeyPlace);
+if (keyPlace !== wantedKeyPlace) throw new Error("--key is stick or disk");
 if (!/^\d+$/.test(values.cuts)) throw new Error("--cuts is a whole number");
 const image = prepareHost(positionals[0], { usesBrowser: Boolean(values.guide || values.pictures) });
 rerunInPrivateNetwork();
@@ -142,7 +147,7 @@ type Steps = Readonly<Record<string, (on: Site) => Promise<void>>>;
 
 const usualSteps: Steps = {
   components: async () => {
-    const { length } = await checkListOf(image, ["linux-image-amd64", "shim-signed"]);
+    const { length } = await checkListOf(image, [`linux-image-${debian}`, "shim-signed"]);
     say(`the image's ${length} components are valid CycloneDX`);
   },
   first: completeFirstBoot,
@@ -172,9 +177,11 @@ const usualSteps: Steps = {
 };
 
 const steps: Steps =
-  keyPlace === undefined ? usualSteps : { ...usualSteps, disk: (on) => testWithoutTpm(on, keyPlace) };
-const usualNames =
   keyPlace === undefined
+    ? usualSteps
+    : { ...usualSteps, disk: (on) => testWithoutTpm(on, keyPlace, Number(values.cuts)) };
+const usualNames =
+  values.key === undefined
     ? Object.keys(steps).filter((name) => name !== "vlan" && name !== "rollout")
     : ["first", "claim", "furnish", "disk"];
 

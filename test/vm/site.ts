@@ -8,6 +8,7 @@ import { printJob, until } from "../e2e/box-process.ts";
 import { generateFixtures } from "../fixtures/make.ts";
 import type { RemoteBox } from "./box.ts";
 import { type CoinLine, coinAdapter, coinPort } from "./coins.ts";
+import { scaleDeadline } from "./guest.ts";
 import { hostAddress, type Machine } from "./machine.ts";
 import { screenshotFolder } from "../setup/pictures.ts";
 
@@ -31,7 +32,7 @@ export interface Site {
  * Timeout for slow steps. An emulated machine needs minutes where a real box needs seconds, and longer on a
  * busy host.
  */
-export const vmTimeoutMs = 1_800_000;
+export const vmTimeoutMs = scaleDeadline(1_800_000);
 
 /**
  * Polls for a value only once per second, because each request costs the emulated machine noticeable time.
@@ -248,7 +249,7 @@ export async function printWithCard(site: Site): Promise<void> {
   await pollSlowly(
     "the visit on the monitor",
     async () => (idle.equals(await machine.screen()) ? undefined : true),
-    60_000,
+    scaleDeadline(60_000),
   );
   await machine.picture(join(screenshotFolder, "vm-terminal.png"));
   say("a card at the reader prints the document, the monitor tells it, and no log has its number");

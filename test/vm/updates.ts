@@ -14,9 +14,11 @@ import {
   signUpdateHeader,
 } from "../../daemon/update-format/bundle.ts";
 import about from "../../package.json" with { type: "json" };
+import { guest } from "./guest.ts";
 import { pollSlowly, type Site, vmTimeoutMs } from "./site.ts";
 
 const work = join(import.meta.dirname, "../../.image");
+const tree = join(work, `system${guest.architecture.fileSuffix}`);
 
 interface UpdateAnswer {
   readonly last?: {
@@ -27,10 +29,15 @@ interface UpdateAnswer {
 }
 
 /** Builds an update file from a system image: a signed header for `release`, followed by the image. */
-function signSystem(system: Buffer, release: Release, key: KeyObject): Buffer {
+function signSystem(
+  system: Buffer,
+  release: Release,
+  key: KeyObject,
+  architecture = guest.architecture.node,
+): Buffer {
   const sha256 = createHash("sha256").update(system).digest("hex");
   return Buffer.concat([
-    signUpdateHeader({ ...release, architecture: "x64", bytes: system.length, sha256 }, key),
+    signUpdateHeader({ ...release, architecture, bytes: system.length, sha256 }, key),
     system,
   ]);
 }
@@ -48,7 +55,7 @@ async function readBuild(image: string) {
   });
   const opened = openBundle(bundle, []);
   assert.equal(opened, "unsigned");
-  const system = await readFile(join(work, "system.squashfs"));
+  const system = await readFile(`${tree}.squashfs`);
   return { key, system, built, later };
 }
 
@@ -63,14 +70,7 @@ async function repackSystem(
   const packing = ["-comp", "gzip", "-Xcompression-level", "1", "-no-xattrs", "-noappend", "-no-progress"];
   const added = ["-p", `${releaseFile} f 644 0 0 echo '${JSON.stringify(release)}'`];
   const excluded = ["-e", releaseFile, ...lacking.map((each) => `usr/${each}`)];
-  await promisify(execFile)("nice", [
-    "mksquashfs",
-    join(work, "system"),
-    file,
-    ...packing,
-    ...added,
-    ...excluded,
-  ]);
+  await promisify(execFile)("nice", ["mksquashfs", tree, file, ...packing, ...added, ...excluded]);
   return readFile(file).finally(() => rm(file));
 }
 
@@ -109,7 +109,15 @@ export async function tryUpdates(site: Site): Promise<void> {
     box.sendRequest("POST /api/v1/update", signSystem(system.subarray(0, 5000), later(-1), key)),
     /older/,
   );
-  say("an unsigned update and an older one are refused");
+  const otherArchitecture = guest.architecture.node === "x64" ? "arm64" : "x64";
+  await assert.rejects(
+    box.sendRequest(
+      "POST /api/v1/update",
+      signSystem(system.subarray(0, 5000), later(1), key, otherArchitecture),
+    ),
+    /another type of computer/,
+  );
+  say("an unsigned update, an older one and one for another processor are refused");
 
   const trialMinutes = (minutes: string) =>
     box.sendRequest("PATCH /api/v1/settings", { values: { "updates.trialMinutes": minutes } });
@@ -132,7 +140,7 @@ export async function tryUpdates(site: Site): Promise<void> {
     "share/poppler",
     "share/tesseract-ocr",
     ...["samba", "gconv", "perl-base", "libgs.so.10.05", "libicudata.so.76.1"].map(
-      (each) => `lib/x86_64-linux-gnu/${each}`,
+      (each) => `lib/${guest.architecture.gnu}/${each}`,
     ),
   ];
   const broken = await repackSystem(site, later(2), lacking);

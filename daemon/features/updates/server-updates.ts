@@ -3,10 +3,16 @@ import type { Core } from "../../core.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { localHourAndWeekday } from "../../runtime/clock.ts";
 import { stripUrlCredentials } from "../../runtime/log.ts";
+import { processor } from "../../runtime/machine.ts";
 import type { HttpClient } from "../../runtime/outgoing/http-client.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
-import { maxUpdateHeaderBytes, parseUnverifiedHeader } from "../../update-format/bundle.ts";
+import {
+  findReleaseProblem,
+  maxUpdateHeaderBytes,
+  parseUnverifiedHeader,
+} from "../../update-format/bundle.ts";
 import type { Rollouts } from "./rollouts.ts";
+import { refuseFile } from "./update-files.ts";
 import { isWorthTrying } from "./updater-requests.ts";
 import type { Updates } from "./updates.ts";
 import { findBlockPage } from "../../runtime/outgoing/block-page.ts";
@@ -24,6 +30,9 @@ const checkIntervalMs = 5 * 60_000;
 const untilHour = 5;
 const timeoutMs = 60_000;
 
+/** All boxes of a cluster share one address, in which each puts its own processor for `{arch}`. */
+const toOwnUrl = (address: string): string => address.replaceAll("{arch}", processor);
+
 /** Starts the task that looks for an update at the site's server every five minutes. */
 export const startUpdatePolling = (parts: ServerUpdateParts): ScheduledTask =>
   runEvery(checkIntervalMs, "look for an update", () => checkForServerUpdate(parts), parts);
@@ -40,8 +49,9 @@ export async function checkForServerUpdate({
   http,
   log,
 }: ServerUpdateParts): Promise<void> {
-  const url = address();
-  if (url === undefined || !isNight()) return;
+  const sharedAddress = address();
+  if (sharedAddress === undefined || !isNight()) return;
+  const url = toOwnUrl(sharedAddress);
   const running = await updates.running();
   if (running === undefined) return;
   const from = stripUrlCredentials(url);
@@ -53,7 +63,13 @@ export async function checkForServerUpdate({
     const release = parseUnverifiedHeader(beginning);
     if (release === undefined || !isWorthTrying(release, running, await updates.state())) return;
     if (rollouts && !rollouts.wants(release)) return;
-    const outcome = await (rollouts ?? updates).take(prependChunk(beginning, chunks));
+    // A cluster may have boxes of another kind. A box alone would fetch the whole file every five minutes.
+    const problem = rollouts
+      ? undefined
+      : findReleaseProblem(release, { ...running, architecture: processor });
+    const outcome = problem
+      ? refuseFile(problem)
+      : await (rollouts ?? updates).take(prependChunk(beginning, chunks));
     if (isRefusal(outcome))
       log.warn("the update of the site's server was refused", {
         from,
@@ -86,8 +102,9 @@ async function readBeginning(chunks: AsyncIterator<Uint8Array>): Promise<Buffer>
 /** Reads which release a server offers, without downloading it or checking its signature. */
 export async function readOfferedRelease(
   http: HttpClient,
-  url: string,
+  address: string,
 ): Promise<ReturnType<typeof parseUnverifiedHeader>> {
+  const url = toOwnUrl(address);
   const response = await http.open(url, { method: "GET", maxRedirects: 5 });
   try {
     const beginning = await readBeginning(response.body[Symbol.asyncIterator]());

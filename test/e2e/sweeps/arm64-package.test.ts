@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import type { JobRow } from "../../../daemon/domain/money/ledger.ts";
+import { registerEmulator } from "../../../image/emulation.ts";
 import { generateFixtures } from "../../fixtures/make.ts";
 import { needs, toolPath } from "../../setup/tools.ts";
 import { newDirectory, removeDirectory } from "../box-process.ts";
@@ -21,19 +22,10 @@ const lacking =
     ? "needs qemu-user-static and libstdc++6-arm64-cross"
     : false;
 
-/** The ELF header of an arm64 program and its mask, in binfmt_misc syntax. */
-const magic = String.raw`\x7fELF\x02\x01\x01\x00\x00\x00\x00\x00\x00\x00\x00\x00\x02\x00\xb7\x00`;
-const mask = String.raw`\xff\xff\xff\xff\xff\xff\xff\x00\xff\xff\xff\xff\xff\xff\xff\xff\xfe\xff\xff\xff`;
-
-/**
- * The script registers QEMU for arm64 programs in its own user namespace; since Linux 6.7, a user namespace
- * can have its own binfmt_misc table. It places the arm64 libraries where the sandboxed document converters
- * find them.
- */
+/** The script places the arm64 libraries where the sandboxed document converters find them. */
 const script = `set -e
 ip link set lo up
-mount -t binfmt_misc none /proc/sys/fs/binfmt_misc
-printf %s ':arm64:M::${magic}:${mask}:${emulator}:F' > /proc/sys/fs/binfmt_misc/register
+${registerEmulator}
 dpkg-deb --extract given/quoin.deb disk
 cp -a ${libraries}/lib disk/usr/lib/aarch64-linux-gnu
 ln -s aarch64-linux-gnu/ld-linux-aarch64.so.1 disk/usr/lib

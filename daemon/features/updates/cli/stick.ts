@@ -4,12 +4,13 @@
 import { createReadStream } from "node:fs";
 import { chown, readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { text as readText } from "node:stream/consumers";
+import { buffer as readBuffer, text as readText } from "node:stream/consumers";
 import { ProblemAnswer } from "../../../cli/client.ts";
 import { command, type Context, usageError } from "../../../cli/declare.ts";
 import { defined } from "../../../domain/defined.ts";
 import { replaceFile } from "../../../runtime/files.ts";
-import { parseUnverifiedHeader, type Release } from "../../../update-format/bundle.ts";
+import { processor } from "../../../runtime/machine.ts";
+import { maxUpdateHeaderBytes, parseUnverifiedHeader, type Release } from "../../../update-format/bundle.ts";
 import { openConsoleTo } from "../../network/cli.ts";
 import { isWorthTrying } from "../updater-requests.ts";
 import { maxStickFileBytes, parseStickFile, stickFile, type StickPlan } from "./stick-plan.ts";
@@ -136,8 +137,12 @@ async function applyNetwork(
 async function installUpdate({ client, say }: Context, file: string): Promise<string> {
   const { running, last } = await client.call("GET /api/v1/update");
   if (running === undefined) return say("update.by-system");
-  const document = await readFile(file);
-  const release = parseUnverifiedHeader(document);
+  const release = parseUnverifiedHeader(
+    await readBuffer(createReadStream(file, { end: maxUpdateHeaderBytes })),
+  );
+  // One stick may carry the updates of PCs and of ARM boards.
+  if (release !== undefined && release.architecture !== processor)
+    return say("refused.update-unusable.detail", { detail: say("detail.update-other-machine") });
   const lastAttempt = last && {
     state: last.state,
     at: last.at,
@@ -145,7 +150,7 @@ async function installUpdate({ client, say }: Context, file: string): Promise<st
   };
   if (release !== undefined && !isWorthTrying(release, withBuildTimeInSeconds(running), lastAttempt))
     return say("stick.not-newer", { version: release.version });
-  const { version } = await client.call("POST /api/v1/update", { document });
+  const { version } = await client.call("POST /api/v1/update", { document: await readFile(file) });
   return say("update.taken", { version });
 }
 

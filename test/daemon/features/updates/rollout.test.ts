@@ -160,6 +160,17 @@ test("boxes that cannot take the file are named, and a second file serves anothe
   assert.deepEqual(await site.finish("d"), ["b"]);
 });
 
+test("a cluster of PCs and ARM boards is updated whole by two uploads to one box", async (t) => {
+  const site = await RolloutSite.create(t, { a: {}, b: { architecture: "arm64" }, c: {} });
+  await site.upload("a", createBundle({ ...release, architecture: "arm64" }));
+  assert.deepEqual(await site.settle(), ["b"]);
+  await site.upload("a", bundle);
+  assert.deepEqual(await site.finish("b"), ["a"]);
+  assert.deepEqual(await site.finish("a"), ["c"]);
+  assert.deepEqual(await site.finish("c"), []);
+  assert.equal(site.world.get(keys.rollout)?.state, "done");
+});
+
 test("a cut, unsigned, older or malformed file begins no rollout", async (t) => {
   const site = await RolloutSite.create(t, { a: {}, b: { isPackage: true } });
   const foreign = createBundle(release, generateKeyPairSync("ed25519").privateKey);

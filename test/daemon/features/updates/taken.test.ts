@@ -16,6 +16,7 @@ import { isWorthTrying, parseUpdateRequest } from "../../../../daemon/features/u
 import { openUpdates } from "../../../../daemon/features/updates/updates.ts";
 import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
+import { processor } from "../../../../daemon/runtime/machine.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { createBundle, FakeAppliance, firstRelease as release } from "../../../fakes/appliance.ts";
 import { testHttpClient } from "../../../fakes/http-client.ts";
@@ -23,6 +24,7 @@ import { runQuoinInProcess } from "../../cli/quoin.ts";
 import { startTestApi } from "../../http/api-fixture.ts";
 
 const log = createLog({ level: "error", sink: { write: () => undefined } });
+const otherProcessor = processor === "x64" ? "arm64" : "x64";
 
 async function* chunks(bytes: Uint8Array): AsyncIterable<Uint8Array> {
   for (let at = 0; at < bytes.length; at += 100) yield bytes.subarray(at, at + 100);
@@ -32,10 +34,12 @@ async function setUpAppliance(t: TestContext) {
   const folder = await mkdtemp(join(tmpdir(), "quoin-updates-"));
   t.after(() => rm(folder, { recursive: true }));
   const { directory, system, stateFile } = await FakeAppliance.create(folder);
-  const parts = { trialMinutes: () => 3, architecture: "x64", system, stateFile };
+  const bundle: typeof createBundle = (header, key) =>
+    createBundle({ architecture: processor, ...header }, key);
+  const parts = { trialMinutes: () => 3, architecture: processor, system, stateFile };
   return {
     folder,
-    bundle: createBundle,
+    bundle,
     directory,
     stateFile,
     parts,
@@ -59,7 +63,7 @@ test("unsigned, older and foreign updates are refused, and leave nothing behind"
   assert.deepEqual(await updates.take(chunks(bundle({}, other))), unusable("update-unsigned"));
   assert.deepEqual(await updates.take(chunks(bundle({ built: 1 }))), unusable("update-older"));
   assert.deepEqual(
-    await updates.take(chunks(bundle({ architecture: "arm64" }))),
+    await updates.take(chunks(bundle({ architecture: otherProcessor }))),
     unusable("update-other-machine"),
   );
   assert.deepEqual(await updates.take(chunks(Buffer.from("%PDF-1.4"))), unusable("update-no-bundle"));
@@ -116,10 +120,13 @@ test("the site's update server is checked at night, and an unneeded update is no
   const { bundle, directory, updates } = await setUpAppliance(t);
   const newer = { version: "0.3.0", built: release.built + 60 };
   let offered = bundle(newer);
-  const server = createServer((_, response) => void response.end(offered)).listen(0, "127.0.0.1");
+  const server = createServer(
+    ({ url }, response) => void response.end(url === `/quoin-${processor}.update` ? offered : ""),
+  ).listen(0, "127.0.0.1");
   t.after(() => server.close());
   await once(server, "listening");
-  const address = (): string => `http://127.0.0.1:${(server.address() as AddressInfo).port}/quoin.update`;
+  const address = (): string =>
+    `http://127.0.0.1:${(server.address() as AddressInfo).port}/quoin-{arch}.update`;
   const look = (now: number): Promise<void> => {
     const clock = { ...systemClock, now: () => now };
     return checkForServerUpdate({
@@ -137,9 +144,9 @@ test("the site's update server is checked at night, and an unneeded update is no
   await look(2 * 3_600_000);
   assert.deepEqual((await orders()).toSorted(), ["order.json", "quoin.update"]);
   await rm(directory, { recursive: true });
-  offered = bundle();
-  await look(2 * 3_600_000);
-  assert.deepEqual(await orders(), []);
+  const take = t.mock.method(updates, "take");
+  for (offered of [bundle(), bundle({ ...newer, architecture: otherProcessor })]) await look(2 * 3_600_000);
+  assert.deepEqual([await orders(), take.mock.callCount()], [[], 0]);
 });
 
 test("a USB stick sets a new box's network and joins it to a cluster, but only installs an update on a configured box", async (t) => {
@@ -186,10 +193,14 @@ test("a USB stick sets a new box's network and joins it to a cluster, but only i
 
   isNew = false;
   const newer = { version: "0.3.0", built: release.built + 60 };
+  await writeFile(
+    join(stick, "quoin-0.3.0-arm64.update"),
+    bundle({ ...newer, architecture: otherProcessor }),
+  );
   await writeFile(join(stick, "quoin-0.3.0.update"), bundle(newer));
   assert.match(
     await plugIn("network: { vlan: 40 }\njoin: another"),
-    /has an administrator.*0\.3\.0 is being installed/s,
+    /has an administrator.*another type of computer.*0\.3\.0 is being installed/s,
   );
   assert.deepEqual([await network.plan(), joined.length], [plan, 1]);
   assert.deepEqual(await readFile(join(directory, "quoin.update")), bundle(newer));
