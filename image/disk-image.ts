@@ -106,8 +106,11 @@ async function buildSystem(key: ReturnType<typeof createPrivateKey>): Promise<st
   await writeReleaseFiles(key);
   await rm(file, { force: true });
   const packing = [
+    // The GRUB of installed boxes is never updated, and reads the kernel from this file: it knows xz, but no zstd.
     "-comp",
-    "gzip",
+    "xz",
+    "-b",
+    "256K",
     "-no-xattrs",
     "-noappend",
     "-quiet",

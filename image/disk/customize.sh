@@ -44,14 +44,17 @@ rm -f "$new"/boot/System.map-* "$new"/boot/config-* "$new"/vmlinuz* "$new"/initr
 find "$new"/usr/lib -name 'bcm2711-rpi-4*.dtb' -exec cp {} "$new/boot/" \;
 rm -rf "$new"/usr/lib/linux-image-*
 
-# Drivers for what no box has: virtual machines of its own, sound, radio, television, graphics cards, and the network cards and disk arrays of
-# data centres.
+# Drivers for what no box has: virtual machines of its own, sound, radio, television, graphics cards, file systems of networks and of raw
+# flash, packet filters, and the protocols, network cards and disk arrays of data centres.
 modules=$(echo "$new"/usr/lib/modules/*/kernel)
 [ "$2" = touch ] || rm -rf "${modules:?}/drivers/gpu"
 for each in arch/x86/kvm sound drivers/media drivers/infiniband drivers/net/wireless drivers/bluetooth drivers/staging drivers/iio \
   drivers/nfc net/nfc drivers/isdn drivers/accel drivers/comedi net/bluetooth net/wireless net/mac80211 fs/ocfs2 fs/ceph fs/gfs2 fs/btrfs fs/xfs fs/bcachefs \
   drivers/net/ethernet/mellanox drivers/net/ethernet/chelsio drivers/net/ethernet/qlogic drivers/net/ethernet/sfc \
   drivers/net/ethernet/netronome drivers/net/ethernet/cavium drivers/net/ethernet/emulex drivers/net/ethernet/cisco \
+  fs/nfs fs/nfsd fs/lockd fs/smb fs/afs fs/dlm fs/ubifs fs/jffs2 net/sunrpc net/rxrpc net/ceph net/sctp net/tipc net/dccp net/rds net/smc \
+  net/netfilter net/ipv4/netfilter net/ipv6/netfilter net/bridge/netfilter net/openvswitch net/batman-adv net/can drivers/net/can \
+  drivers/target drivers/block/drbd drivers/md/dm-vdo drivers/md/bcache drivers/usb/gadget/function drivers/usb/gadget/legacy \
   drivers/scsi/lpfc drivers/scsi/qla2xxx drivers/scsi/qla4xxx drivers/scsi/bfa drivers/scsi/be2iscsi drivers/scsi/bnx2fc drivers/scsi/bnx2i; do
   rm -rf "${modules:?}/$each"
 done

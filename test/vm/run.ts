@@ -48,7 +48,7 @@ import {
   stickLabel,
   touchScreen,
 } from "./site.ts";
-import { tryUpdates, updateCluster } from "./updates.ts";
+import { checkUpdateSize, tryUpdates, updateCluster } from "./updates.ts";
 import { screenshotFolder } from "../setup/pictures.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -150,6 +150,7 @@ const usualSteps: Steps = {
     const { length } = await checkListOf(image, [`linux-image-${debian}`, "shim-signed"]);
     say(`the image's ${length} components are valid CycloneDX`);
   },
+  size: checkUpdateSize,
   first: completeFirstBoot,
   claim,
   names: findSiteNames,

@@ -95,6 +95,16 @@ export async function updateCluster(site: Site): Promise<void> {
   say(`a cluster takes the update for all its boxes: ${await waitForRollout("done")}`);
 }
 
+/** The bound for an update without LibreOffice or a browser. */
+const maxUpdateBytes = 250e6;
+
+export async function checkUpdateSize({ image, say }: Site): Promise<void> {
+  const update = await readFile(image.replace(/\.img$/, ".update"));
+  const sentence = `the update has ${Math.ceil(update.length / 1e6)} MB`;
+  if (parseUnverifiedHeader(update)?.edition === undefined) assert.ok(update.length <= maxUpdateBytes, sentence);
+  say(sentence);
+}
+
 export async function tryUpdates(site: Site): Promise<void> {
   const { image, box, say } = site;
   const { key, system, built, later } = await readBuild(image);
