@@ -9,9 +9,15 @@ import type { Architecture } from "../architectures.ts";
 
 const keyring = "/usr/share/keyrings/debian-archive-keyring.gpg";
 const sources = [
-  { uri: "http://deb.debian.org/debian", suites: "trixie trixie-updates" },
-  { uri: "http://deb.debian.org/debian-security", suites: "trixie-security" },
+  { uri: "http://deb.debian.org/debian", suites: "trixie trixie-updates", components: "main" },
+  { uri: "http://deb.debian.org/debian-security", suites: "trixie-security", components: "main" },
 ];
+/** Debian 13's firmware for the Raspberry Pi does not start from a GPT disk with an EEPROM of 2025 or later. */
+const boardFirmware = {
+  uri: "http://deb.debian.org/debian",
+  suites: "forky",
+  components: "non-free-firmware",
+};
 
 /** Tesseract, which makes scans searchable, with its languages and its detection of a page's orientation. */
 export const ocrPackages = [
@@ -83,9 +89,10 @@ export async function fetchPackages(
   await rm(work, { recursive: true, force: true });
   for (const place of ["lists/partial", "archives/partial", "loader"])
     await mkdir(join(work, place), { recursive: true });
-  const stanza = ({ uri, suites }: (typeof sources)[number]): string =>
-    `Types: deb\nURIs: ${uri}\nSuites: ${suites}\nComponents: main non-free-firmware\nSigned-By: ${keyring}\n`;
-  await writeFile(join(work, "debian.sources"), sources.map(stanza).join("\n"));
+  const stanza = ({ uri, suites, components }: (typeof sources)[number]): string =>
+    `Types: deb\nURIs: ${uri}\nSuites: ${suites}\nComponents: ${components}\nSigned-By: ${keyring}\n`;
+  const used = debian === "arm64" ? [...sources, boardFirmware] : sources;
+  await writeFile(join(work, "debian.sources"), used.map(stanza).join("\n"));
   await writeFile(join(work, "status"), "");
   const aptSettings = {
     "Dir::State": work,

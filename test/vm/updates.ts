@@ -101,7 +101,8 @@ const maxUpdateBytes = 250e6;
 export async function checkUpdateSize({ image, say }: Site): Promise<void> {
   const update = await readFile(image.replace(/\.img$/, ".update"));
   const sentence = `the update has ${Math.ceil(update.length / 1e6)} MB`;
-  if (parseUnverifiedHeader(update)?.edition === undefined) assert.ok(update.length <= maxUpdateBytes, sentence);
+  if (parseUnverifiedHeader(update)?.edition === undefined)
+    assert.ok(update.length <= maxUpdateBytes, sentence);
   say(sentence);
 }
 
