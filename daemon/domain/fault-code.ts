@@ -9,6 +9,7 @@ export type FaultCode =
   | "disk-full"
   | "document-elsewhere" // the box that stores the document does not deliver it
   | "watermark-failed" // a document could not be stamped, and so was not sent
+  | "out-of-memory" // work on a document was stopped or killed, because memory ran out
   | "engine-failed" // a helper program crashed or exceeded its limits
   | "not-running" // no daemon is running on this data directory
   | "overloaded"

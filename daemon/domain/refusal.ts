@@ -102,6 +102,7 @@ export type RefusalCode =
   | "document-password-error"
   | "document-portfolio" // a PDF whose page is only the cover of the files in it
   | "document-protected" // the content opens only with a certificate or a rights server
+  | "document-out-of-memory" // the box ran out of memory during inspection
   | "document-too-large"
   | "document-unreadable" // inspection gave up; an administrator can review the document
   | "join-token-expired"

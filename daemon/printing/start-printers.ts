@@ -8,8 +8,7 @@ import { type Conversion, createConversion } from "./documents/convert/conversio
 import { deliverAsPdf } from "./documents/convert/convert-at-release.ts";
 import { withConversion } from "./documents/convert/convert-before-delivery.ts";
 import { withPdfSupport } from "./documents/convert/test-page-conversion.ts";
-import { withWatermarks } from "./documents/convert/watermark-delivery.ts";
-import type { Inspection } from "./documents/inspect/inspector-pool.ts";
+import { type WatermarkDeps, withWatermarks } from "./documents/convert/watermark-delivery.ts";
 import { withCopyRounds } from "./jobs/copy-rounds.ts";
 import { createCoverSheets } from "./jobs/cover-sheet.ts";
 import { createDelivery, type Delivery } from "./jobs/delivery.ts";
@@ -151,7 +150,7 @@ function buildDelivery(
 export const madeFor = (
   delivery: Delivery,
   conversion: Conversion,
-  { toPdf, stamp }: Pick<Inspection, "toPdf" | "stamp">,
+  { toPdf, stamp }: WatermarkDeps["inspection"],
   { accounting, config, log, mac, unseal, zone }: PrintingParts,
 ): Deliver =>
   deliverOriginals({

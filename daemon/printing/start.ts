@@ -9,6 +9,7 @@ import type { Guard } from "../runtime/outgoing/address-guard.ts";
 import { runEvery } from "../runtime/periodic-tasks.ts";
 import { SignInAttempts } from "../access/sign-in-rate-limit.ts";
 import type { AwayBox } from "../words/away.ts";
+import { keepLargePdfsOnDisk } from "./documents/convert/convert-at-release.ts";
 import { createInspection, type Inspection, pauseForUpload } from "./documents/inspect/inspector-pool.ts";
 import { runDocumentSelfTest } from "./documents/self-test.ts";
 import { countUnreadable } from "./documents/unreadable.ts";
@@ -86,7 +87,10 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const deliver = madeFor(
     delivery,
     conversion,
-    { toPdf: (...of) => inspection.toPdf(...of), stamp: (...of) => inspection.stamp(...of) },
+    {
+      toPdf: keepLargePdfsOnDisk((...of) => inspection.toPdf(...of), conversion.keep),
+      stamp: (...of) => inspection.stamp(...of),
+    },
     parts,
   );
   const deletions = new PendingJobDeletions(clock);

@@ -10,15 +10,13 @@ export interface BoundedQueueOptions {
   readonly clock: Clock;
   readonly maxRunning: number;
   readonly maxWaiting: number;
-  /** Maximum total weight of running tasks; a heavier task runs alone. Unlimited by default. */
-  readonly maxWeight?: number;
   /** While paused, a task that has waited this long starts anyway, one at a time, to prevent starvation. */
   readonly maxPauseMs: number;
 }
 
 export interface BoundedQueue {
   /** Runs `work` in FIFO order. Throws the Fault overloaded if the queue is full or closed. */
-  run<T>(work: () => Promise<T>, options?: { weight?: number; signal?: AbortSignal | undefined }): Promise<T>;
+  run<T>(work: () => Promise<T>, options?: { signal?: AbortSignal | undefined }): Promise<T>;
   /** Starts no new tasks until the returned function is called. Pauses nest, and running tasks continue. */
   pause(): () => void;
   /** Resolves when nothing runs and nothing waits. */
@@ -30,21 +28,18 @@ export interface BoundedQueue {
 }
 
 interface WaitingTask {
-  readonly weight: number;
   readonly since: number;
   readonly start: () => void;
   readonly drop: (reason: unknown) => void;
 }
 
-/** Creates a queue that runs tasks within limits on their number and their weight. */
+/** Creates a queue that runs tasks within a limit on their number. */
 export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
   const { clock } = options;
   assert(options.maxRunning >= 1 && options.maxWaiting >= 0, "a queue runs at least one thing");
-  const maxWeight = options.maxWeight ?? Number.POSITIVE_INFINITY;
   const queue: WaitingTask[] = [];
   const idleWaiters: (() => void)[] = [];
   let running = 0;
-  let weight = 0;
   let pauses = 0;
   let closed = false;
   let cancelStarvationTimer: (() => void) | undefined;
@@ -56,9 +51,8 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
       { retry: "later" },
     );
 
-  const mayStart = (next: Pick<WaitingTask, "weight" | "since">): boolean => {
+  const mayStart = (next: Pick<WaitingTask, "since">): boolean => {
     if (running >= options.maxRunning) return false;
-    if (running > 0 && weight + next.weight > maxWeight) return false;
     return pauses === 0 || (running === 0 && clock.monotonic() - next.since >= options.maxPauseMs);
   };
 
@@ -68,7 +62,6 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
     for (let next = queue[0]; next !== undefined && mayStart(next); next = queue[0]) {
       queue.shift();
       running += 1;
-      weight += next.weight;
       next.start();
     }
     const first = queue[0];
@@ -79,13 +72,12 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
     if (running === 0 && queue.length === 0) for (const notifyIdle of idleWaiters.splice(0)) notifyIdle();
   };
 
-  const onTaskEnded = (taskWeight: number): void => {
+  const onTaskEnded = (): void => {
     running -= 1;
-    weight -= taskWeight;
     startReadyTasks();
   };
 
-  const waitTurn = (taskWeight: number, signal: AbortSignal | undefined): Promise<void> =>
+  const waitTurn = (signal: AbortSignal | undefined): Promise<void> =>
     new Promise((resolve, reject) => {
       const leave = (): void => {
         const at = queue.indexOf(entry);
@@ -94,7 +86,6 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
         startReadyTasks();
       };
       const entry: WaitingTask = {
-        weight: taskWeight,
         since: clock.monotonic(),
         start: () => {
           signal?.removeEventListener("abort", leave);
@@ -116,15 +107,15 @@ export function createBoundedQueue(options: BoundedQueueOptions): BoundedQueue {
       : new Promise((resolve) => idleWaiters.push(resolve));
 
   return {
-    async run(work, { weight: taskWeight = 1, signal } = {}) {
+    async run(work, { signal } = {}) {
       signal?.throwIfAborted();
-      const startsAtOnce = queue.length === 0 && mayStart({ weight: taskWeight, since: clock.monotonic() });
+      const startsAtOnce = queue.length === 0 && mayStart({ since: clock.monotonic() });
       if (closed || (!startsAtOnce && queue.length >= options.maxWaiting)) throw createOverloadedFault();
-      await waitTurn(taskWeight, signal);
+      await waitTurn(signal);
       try {
         return await work();
       } finally {
-        onTaskEnded(taskWeight);
+        onTaskEnded();
       }
     },
     pause() {

@@ -31,6 +31,8 @@ export interface Sandbox {
   readonly prlimit?: string;
   /** Path of util-linux setpriv, which makes a helper die with its parent and blocks new privileges. */
   readonly setpriv?: string;
+  /** Path of util-linux choom, which has the kernel kill a helper and its programs first when memory runs out. */
+  readonly choom?: string;
   /** The util-linux unshare command line that gives an empty network namespace on this machine. */
   readonly network?: readonly string[];
   /**
@@ -82,6 +84,12 @@ export const hasScratch = ({ scratch, setpriv, bubblewrap }: Sandbox): boolean =
  */
 export const niceness = 10;
 const backgroundNiceness = 19;
+
+/** The highest `oom_score_adj`, which a helper's own programs inherit. */
+const killedFirst = ["-n", "1000", "--"];
+
+/** A helper that has used up its time ends by SIGXCPU, which tells it from one that was killed for memory. */
+const cpuGraceSeconds = 5;
 
 /**
  * RLIMIT_STACK, fixed at the Linux default. Thread stacks count as memory, so larger ones would push programs
@@ -227,8 +235,8 @@ export function rateSandbox({ prlimit, network, bubblewrap }: Sandbox): SandboxL
 
 /** Probes each confinement tool, which takes a few ms each. */
 async function probeSandbox(): Promise<Sandbox> {
-  const programs = ["prlimit", "setpriv", "unshare", "bwrap"].map(findProgram);
-  const [prlimit, setpriv, unshare, bwrap] = await Promise.all(programs);
+  const programs = ["prlimit", "setpriv", "unshare", "bwrap", "choom"].map(findProgram);
+  const [prlimit, setpriv, unshare, bwrap, choom] = await Promise.all(programs);
   const limits =
     prlimit !== undefined &&
     (await succeeds(prlimit, ["--core=0", `--stack=${stackBytes}`, "--nofile=64", "true"]));
@@ -252,6 +260,7 @@ async function probeSandbox(): Promise<Sandbox> {
     ...(bwrap === undefined ? {} : await probeBubblewrap(bwrap)),
     ...(limits ? { prlimit } : {}),
     ...(ends ? { setpriv } : {}),
+    ...(choom !== undefined && (await succeeds(choom, [...killedFirst, "true"])) ? { choom } : {}),
     ...(network ? { network } : {}),
     ...(scratch ? { scratch } : {}),
   };
@@ -268,7 +277,7 @@ export function buildConfinedCommand(
   options: Pick<ConfinedOptions, "limits" | "nested" | "sees" | "scratchBytes">,
 ): string[] {
   const { limits, scratchBytes } = options;
-  const line: string[] = [];
+  const line = sandbox.choom && !options.nested ? [sandbox.choom, ...killedFirst] : [];
   const usesBubblewrap = sandbox.bubblewrap !== undefined && !options.nested;
   const mounts = scratchBytes !== undefined && sandbox.scratch !== undefined && sandbox.setpriv !== undefined;
   if (!options.nested && !usesBubblewrap)
@@ -282,7 +291,12 @@ export function buildConfinedCommand(
   // drop the capabilities that mounting needed
   if (mounts) line.push("--inh-caps=-all", "--ambient-caps=-all");
   if (sandbox.prlimit) {
-    line.push(sandbox.prlimit, "--core=0", `--stack=${stackBytes}`, `--cpu=${limits.cpuSeconds}`);
+    line.push(
+      sandbox.prlimit,
+      "--core=0",
+      `--stack=${stackBytes}`,
+      `--cpu=${limits.cpuSeconds}:${limits.cpuSeconds + cpuGraceSeconds}`,
+    );
     line.push(`--fsize=${limits.fileBytes}`, `--nofile=${limits.openFiles}`);
     if (limits.addressBytes !== undefined) line.push(`--as=${limits.addressBytes}`);
     if (limits.dataBytes !== undefined) line.push(`--data=${limits.dataBytes}`);
@@ -316,9 +330,18 @@ export function startConfined(
   return child;
 }
 
+const killedByBox = new WeakSet<ChildProcess>();
+/** How bubblewrap and shells report that their child got SIGKILL. */
+const killedExitCode = 137;
+
+/** Says whether a helper ended by a SIGKILL that the box did not send, as the kernel does when memory runs out. */
+export const wasKilledForMemory = (child: ChildProcess): boolean =>
+  !killedByBox.has(child) && (child.signalCode === "SIGKILL" || child.exitCode === killedExitCode);
+
 /** Kills a helper and all its child processes with SIGKILL. */
 export function killGroup(child: ChildProcess): void {
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) return;
+  killedByBox.add(child);
   try {
     process.kill(-child.pid, "SIGKILL");
   } catch {

@@ -169,6 +169,9 @@ export const cardNewsFrom = 4;
 /** A document can be refused as a dynamic form, a portfolio or protected. An older box has no sentence for it. */
 export const placeholderProblemsFrom = 4;
 
+/** A document can be held because the box ran out of memory. An older box has no sentence for it. */
+export const memoryProblemFrom = 4;
+
 /** A scan can end as mailed without an answer. An older box has no sentence for it. */
 export const unconfirmedScanMailsFrom = 4;
 

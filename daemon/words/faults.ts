@@ -18,6 +18,7 @@ export const faults: Readonly<Record<FaultCode, FaultEntry>> = {
   "disk-full": { http: 507, ipp: "server-error-temporary-error" },
   "document-elsewhere": { http: 503, ipp: "server-error-temporary-error" },
   "watermark-failed": { http: 503, ipp: "server-error-temporary-error" },
+  "out-of-memory": { http: 503, ipp: "server-error-temporary-error" },
   "engine-failed": { http: 503, ipp: "server-error-temporary-error" },
   "not-running": { http: 503, ipp: "server-error-service-unavailable" },
   overloaded: { http: 503, ipp: "server-error-busy" },

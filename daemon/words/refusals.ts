@@ -187,6 +187,7 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   "document-portfolio": unprintable,
   "document-protected": unprintable,
   "document-too-large": { ipp: "client-error-request-entity-too-large", http: 413 },
+  "document-out-of-memory": unprintable,
   "document-unreadable": unprintable,
   // The document is on a box that is not responding, so the client may retry.
   "job-not-here": { ipp: "client-error-document-access-error", http: 503, reason: "resources-are-not-ready" },

@@ -22,6 +22,7 @@ import { runBenchmarks as ipptool } from "./ipptool.ts";
 import { runBenchmarks as largeFiles } from "./large-files.ts";
 import { runBenchmarks as loop } from "./loop.ts";
 import { runBenchmarks as mail } from "./mail.ts";
+import { runBenchmarks as morning } from "./morning/run.ts";
 import { runBenchmarks as ocr } from "./ocr.ts";
 import { runBenchmarks as office } from "./office.ts";
 import { runBenchmarks as overview } from "./overview.ts";
@@ -56,6 +57,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   flood,
   held,
   loop,
+  morning,
   office,
   overview,
   people: async () => [...(await people()), ...(await directories())],

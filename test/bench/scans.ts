@@ -58,7 +58,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
 }
 
 /** Presses the buttons at the terminal's screen: scan, then send. */
-async function scanAt(http: string, token: string): Promise<void> {
+export async function scanAt(http: string, token: string, to = "folder"): Promise<void> {
   const send = (path: string, body: object, cookie = "", method = "POST"): Promise<Response> =>
     fetch(new URL(path, http), {
       method,
@@ -69,7 +69,7 @@ async function scanAt(http: string, token: string): Promise<void> {
   const cookie = bound.headers.getSetCookie()[0]?.split(";")[0] ?? "";
   const begun = await send(
     "/api/v1/kiosk/scan",
-    { scanner: "copier", color: "color", duplex: false, to: "folder" },
+    { scanner: "copier", color: "color", duplex: false, to },
     cookie,
   );
   if (!begun.ok) throw new Error(await begun.text());

@@ -453,6 +453,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
       engines: ["poppler"],
       sandbox: "full",
       memoryBytes: 1,
+      freeMemoryBytes: 1,
       loop: { longestMs: 12, long: 0, totalMs: 0 },
       clock: deps.time.trust(),
       ready: true,

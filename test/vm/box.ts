@@ -1,6 +1,6 @@
 // An API client for a box in a virtual machine, acting as its administrator's browser.
 import { type IncomingMessage, request } from "node:http";
-import { text as readText } from "node:stream/consumers";
+import { buffer, text as readText } from "node:stream/consumers";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { scaleDeadline } from "./guest.ts";
 
@@ -31,6 +31,19 @@ export class RemoteBox {
       if (clock.monotonic() > until) throw new Error("the box does not answer");
       await clock.sleep(500);
     }
+  }
+
+  async download(path: string): Promise<Buffer> {
+    const options = {
+      agent: false,
+      signal: AbortSignal.timeout(documentMs),
+      headers: { cookie: this.#cookie },
+    };
+    const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+      request(`${this.#origin}${path}`, options, resolve).on("error", reject).end();
+    });
+    if (answer.statusCode !== 200) throw new Error(`${path}: ${answer.statusCode} ${await readText(answer)}`);
+    return buffer(answer);
   }
 
   /**

@@ -276,4 +276,5 @@ export const isHeld = (job: Job): boolean => job.state === "pending-held" && job
 
 /** Whether inspection gave up on the document, so that a retry on a less busy box might succeed. */
 export const mayRetryInspection = ({ document }: Job): boolean =>
-  document?.problem === "document-unreadable" && !document.facts;
+  (document?.problem === "document-unreadable" || document?.problem === "document-out-of-memory") &&
+  !document.facts;

@@ -13,6 +13,7 @@ import { findProgram, findSandbox, rateSandbox, type SandboxLevel } from "../../
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { DeviceCondition } from "../terminals/index.ts";
 import type { SelfTestState } from "../updates/index.ts";
+import { readFreeMemory } from "../../runtime/free-memory.ts";
 
 export interface StatusParts {
   readonly store: { status(): Promise<Omit<BoxStatus["store"], "breaches">> };
@@ -89,6 +90,7 @@ export function createStatusReader(parts: StatusParts): () => Promise<BoxStatus>
       printers: parts.monitor.conditions(),
       devices: parts.devices(),
       memoryBytes: memoryBytes(),
+      freeMemoryBytes: readFreeMemory(),
       loop: parts.loop.delays(),
       clock: parts.clock(),
       ready: parts.ready(),
@@ -173,6 +175,7 @@ export interface BoxStatus {
    */
   readonly sandbox: SandboxLevel;
   readonly memoryBytes: number;
+  readonly freeMemoryBytes: number;
   /** Longest event-loop stall since the start, and the number and total length of noticeable ones. */
   readonly loop: { readonly longestMs: number; readonly long: number; readonly totalMs: number };
   readonly clock: ClockTrust;

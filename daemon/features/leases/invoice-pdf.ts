@@ -1,9 +1,17 @@
 // Extracts the text of a PDF and the XML that Factur-X attaches to it, with poppler in the sandbox.
 import { once } from "node:events";
 import type { Clock } from "../../runtime/clock.ts";
-import { findProgram, findSandbox, killGroup, startConfined } from "../../runtime/sandbox.ts";
+import {
+  findProgram,
+  findSandbox,
+  killGroup,
+  startConfined,
+  wasKilledForMemory,
+} from "../../runtime/sandbox.ts";
 import { maxUploadBytes } from "../../runtime/sheets/sheet-limits.ts";
 import { readAtMost } from "../../runtime/whole-body.ts";
+import { createMemoryFault, memoryTurns } from "../../runtime/memory-turns.ts";
+import { estimateInspection } from "../../printing/documents/memory-needs.ts";
 
 /** Each has a sentence, `detail.invoice-NAME`. */
 export type PdfProblem = "no-poppler" | "damaged" | "no-text" | "too-large";
@@ -47,22 +55,29 @@ async function runOnPdf(
   shell: readonly string[] = [],
 ): Promise<Buffer | PdfProblem> {
   const [program = "", ...args] = [...shell, ...command];
-  const child = startConfined(await findSandbox(), program, args, {
-    limits,
-    stdio: ["pipe", "pipe", "ignore"],
-    sees: command.slice(0, 1),
+  const sandbox = await findSandbox();
+  const bytes = estimateInspection("application/pdf", pdf.length);
+  return memoryTurns.run({ bytes, urgency: "screen" }, async (signal) => {
+    const child = startConfined(sandbox, program, args, {
+      limits,
+      stdio: ["pipe", "pipe", "ignore"],
+      sees: command.slice(0, 1),
+    });
+    const ended = once(child, "close").catch(() => [undefined]);
+    const stopTimer = clock.after(timeoutMs, () => killGroup(child));
+    signal.addEventListener("abort", () => killGroup(child));
+    try {
+      // A program that ends before it has read everything says so by its exit code.
+      child.stdin?.on("error", () => undefined).end(pdf);
+      const output = await readAtMost(child.stdout!, maxBytes);
+      if (!output) return "too-large";
+      const [code] = await ended;
+      signal.throwIfAborted();
+      if (wasKilledForMemory(child)) throw createMemoryFault("poppler was killed");
+      return code === 0 ? output : "damaged";
+    } finally {
+      stopTimer();
+      killGroup(child);
+    }
   });
-  const ended = once(child, "close").catch(() => [undefined]);
-  const stopTimer = clock.after(timeoutMs, () => killGroup(child));
-  try {
-    // A program that ends before it has read everything says so by its exit code.
-    child.stdin?.on("error", () => undefined).end(pdf);
-    const output = await readAtMost(child.stdout!, maxBytes);
-    if (!output) return "too-large";
-    const [code] = await ended;
-    return code === 0 ? output : "damaged";
-  } finally {
-    stopTimer();
-    killGroup(child);
-  }
 }

@@ -9,9 +9,8 @@ import {
 } from "../../domain/jobs/document.ts";
 import { mayPassAsOriginal } from "../../domain/jobs/driver-passthrough.ts";
 import { isRefusal, refuse } from "../../domain/refusal.ts";
-import { streamHeldDocument } from "../../printing/documents/convert/convert-at-release.ts";
 import { recognizeDocument } from "../../printing/documents/format-detection.ts";
-import { holdDocument } from "../../printing/documents/inspect/held-document.ts";
+import { holdDocument, streamHeldDocument } from "../../printing/documents/inspect/held-document.ts";
 import type { PrintersService } from "./service.ts";
 
 /** Size limit of a driver's trial file. Three pages of colour raster take a few MB. */

@@ -12,9 +12,11 @@ import {
 import { minuteMs, secondMs } from "../../domain/time-units.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { NotRecognized } from "./recognition/protocol.ts";
-import type { Recognizer } from "./recognition/recognition-process.ts";
+import type { RecognitionRequest, Recognizer } from "./recognition/recognition-process.ts";
 import type { Scan, ScanStore } from "./scan-store.ts";
 import { scanPreferencesOf } from "./scanners.ts";
+import { memoryTurns } from "../../runtime/memory-turns.ts";
+import { estimateScanWork } from "../../printing/documents/memory-needs.ts";
 
 export interface RecognitionQueueParts extends Pick<Core, "clock" | "log"> {
   readonly store: ScanStore;
@@ -127,14 +129,37 @@ export class RecognitionQueue {
     if (obstacle || !recognizer || owner === undefined) throw new NotRecognized(obstacle ?? "failed");
     await store.change(id, { recognitionStarts: recognitionStarts + 1 });
     const { dropsBlankPages, turnsPages } = scanPreferencesOf(accounting, owner);
+    const options = { format, dropsBlankPages, turnsPages };
+    const { signal } = this.#closing;
+    const deadline = clock.monotonic() + maxWaitMs;
+    await memoryTurns.run(
+      { bytes: estimateScanWork(scan.bytes), urgency: "background", signal },
+      (turn, letOthersPass) => {
+        if (clock.monotonic() > deadline) throw new NotRecognized("busy", "other work needed the memory");
+        return this.#replaceBySearchable(scan, recognizer, {
+          options,
+          signal: turn,
+          beforePage: letOthersPass,
+        });
+      },
+    );
+  }
+
+  async #replaceBySearchable(
+    scan: Scan,
+    recognizer: Recognizer,
+    { options, signal, beforePage }: Pick<RecognitionRequest, "options" | "signal" | "beforePage">,
+  ): Promise<void> {
+    const { store, accounting, clock } = this.#parts;
+    const { id } = scan;
     const replacement = await store.beginSearchable(id);
     const hung = new AbortController();
     let cancelTimeout = clock.after(pageTimeoutMs, () => hung.abort());
     try {
       const report = await recognizer({
-        options: { format, dropsBlankPages, turnsPages },
+        options,
         scan: store.read(id),
-        signal: AbortSignal.any([this.#closing.signal, hung.signal]),
+        signal: AbortSignal.any([signal, hung.signal]),
         write: async (piece) => {
           const refusal = await replacement.write(piece);
           if (refusal) throw new NotRecognized("too-large", refusal.refused);
@@ -142,6 +167,7 @@ export class RecognitionQueue {
         beforePage: async () => {
           if (!store.get(id)) throw new NotRecognized("busy", "the scan was deleted");
           cancelTimeout();
+          await beforePage();
           cancelTimeout = clock.after(pageTimeoutMs, () => hung.abort());
           await this.#releaseOverdue(id);
           await this.#yieldToPrinting();

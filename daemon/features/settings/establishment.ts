@@ -39,7 +39,7 @@ export async function changeEstablishment(
 ): Promise<Refusal | undefined> {
   const { accounting, config } = context;
   const { yearStarts, terms, closures, holidays, hours, whenClosed, ...described } = fields;
-  const logo = typeof file === "string" ? buildLogo(Buffer.from(file, "base64")) : file;
+  const logo = typeof file === "string" ? await buildLogo(Buffer.from(file, "base64")) : file;
   if (logo && isRefusal(logo)) return logo;
   const before = accounting.query({ name: "establishment" });
   const isFirstChoice = kind !== undefined && before?.kind === undefined && isEmpty(context);

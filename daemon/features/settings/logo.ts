@@ -12,9 +12,9 @@ const frame = { width: 640, height: 256 };
 /** A PNG's signature, followed by the length and the name of its header. */
 const pngStart = Buffer.from("89504e470d0a1a0a0000000d49484452", "hex");
 
-export function buildLogo(file: Buffer): Logo | Refusal {
+export async function buildLogo(file: Buffer): Promise<Logo | Refusal> {
   if (!file.subarray(0, pngStart.length).equals(pngStart)) return refuse("logo-unreadable");
-  const pixels = readPng(file, maxUploadedPixels);
+  const pixels = await readPng(file, maxUploadedPixels);
   if (isRefusal(pixels))
     return refuse(pixels.refused === "document-too-large" ? "logo-too-large" : "logo-unreadable");
   if (pixels.rgb.every((value) => value > 245)) return refuse("logo-blank");

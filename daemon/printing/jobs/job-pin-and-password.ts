@@ -13,7 +13,7 @@ import type { Clock } from "../../runtime/clock.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import type { SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import { readBodyText } from "../../runtime/whole-body.ts";
-import { streamHeldDocument } from "../documents/convert/convert-at-release.ts";
+import { streamHeldDocument } from "../documents/inspect/held-document.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
 import type { Spool } from "../spool/spool.ts";
 import type { Intake } from "./intake.ts";

@@ -6,6 +6,7 @@ import { Worker } from "node:worker_threads";
 import { Fault } from "../faults.ts";
 import { readBody } from "../whole-body.ts";
 import type { ThreadMessage } from "./worker.ts";
+import { memoryTurns } from "../memory-turns.ts";
 
 export interface FileThreadOptions {
   /** Further input, in batches. The thread asks for one at a time. */
@@ -51,7 +52,8 @@ async function* runThread(
   input: object,
   { batches, onProgress }: FileThreadOptions,
 ): AsyncGenerator<Uint8Array, undefined> {
-  const worker = new Worker(script, { workerData: input, resourceLimits });
+  const endTurn = await memoryTurns.takeForThread();
+  const worker = new Worker(script, { workerData: input, resourceLimits }).once("exit", endTurn);
   const remaining = batches?.[Symbol.asyncIterator]();
   const messages = on(worker, "message", { close: ["exit"] }) as AsyncIterable<readonly [ThreadMessage]>;
   try {

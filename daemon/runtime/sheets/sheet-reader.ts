@@ -16,6 +16,7 @@ import {
   type SheetRow,
 } from "./sheet.ts";
 import type { SheetMessage } from "./sheet-thread.ts";
+import { memoryTurns } from "../memory-turns.ts";
 
 type Upload = AsyncIterable<Uint8Array> | readonly Uint8Array[];
 
@@ -101,11 +102,13 @@ async function* receiveBatches(
   clock: Clock,
   { place = 0, onSheets }: SheetChoice,
 ): AsyncGenerator<readonly SheetRow[]> {
+  const endTurn = await memoryTurns.takeForThread();
   const worker = new Worker(new URL("./sheet-thread.ts", import.meta.url), {
     workerData: { bytes, place },
     transferList: [bytes.buffer],
     resourceLimits,
   });
+  worker.once("exit", endTurn);
   // A thread that exceeds its memory limit reports an error and exits.
   worker.on("error", () => undefined);
   const stop = clock.after(timeoutMs, () => void worker.terminate());

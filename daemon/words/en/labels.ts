@@ -106,6 +106,7 @@ export const labels = {
   "problem.document-unreadable": "document unreadable",
   "problem.document-portfolio": "PDF portfolio",
   "problem.document-protected": "document protected",
+  "problem.document-out-of-memory": "not enough memory",
   "problem.document-too-large": "document too large",
 
   "printer.idle": "ready",

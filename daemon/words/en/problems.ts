@@ -440,6 +440,7 @@ export const problems = {
   "fault.engine-failed": "The document couldn't be checked. Try again, or send a simpler PDF.",
   "fault.document-elsewhere": "This document is on another box, which doesn't answer. Nothing was charged.",
   "fault.not-running": "No box is running on this data. Start it with “quoin run”, then try again.",
+  "fault.out-of-memory": "The box ran out of memory. Try again, or send a smaller file.",
   "fault.overloaded": "The box is overloaded. Try again in a moment.",
   "fault.printer-failed": "The printer failed. You only pay for the pages you got.",
   "fault.store-ambiguous":

@@ -48,6 +48,7 @@ export const reasons = {
   "reason.data-damaged": "the document is damaged",
   "reason.document-elsewhere": "the document is on another box, which doesn't answer",
   "reason.engine-failed": "the document couldn't be converted: send a simpler PDF",
+  "reason.out-of-memory": "the box ran out of memory: try again, or send a smaller file",
   "reason.disk-full": "the box's disk is full",
   "reason.quoin-not-taking-data": "it stopped accepting the document",
   "reason.timed-out": "it does not answer",

@@ -109,6 +109,7 @@ export const labels: Translation<typeof english> = {
   "problem.document-unreadable": "document illisible",
   "problem.document-portfolio": "porte-documents PDF",
   "problem.document-protected": "document protégé",
+  "problem.document-out-of-memory": "mémoire insuffisante",
   "problem.document-too-large": "document trop gros",
 
   "printer.idle": "prête",

@@ -483,6 +483,7 @@ export const problems: Translation<typeof english> = {
   "fault.engine-failed": "Le document n'a pas pu être analysé. Réessayez, ou envoyez un PDF plus simple.",
   "fault.document-elsewhere": "Ce document est sur un autre boîtier, qui ne répond pas. Rien n'a été débité.",
   "fault.not-running": "Aucun boîtier ne tourne sur ces données. Lancez « quoin run », puis recommencez.",
+  "fault.out-of-memory": "Le boîtier a manqué de mémoire. Réessayez, ou envoyez un fichier plus léger.",
   "fault.overloaded": "Le boîtier est surchargé. Réessayez dans un instant.",
   "fault.printer-failed": "L'imprimante a échoué. Vous ne payez que les pages sorties.",
   "fault.store-ambiguous": "La réponse tarde. Rien ne sera débité deux fois. Vérifiez dans un instant.",

@@ -52,6 +52,7 @@ export const reasons: Translation<typeof english> = {
   "reason.data-damaged": "le document est abîmé",
   "reason.document-elsewhere": "le document est sur un autre boîtier, qui ne répond pas",
   "reason.engine-failed": "le document n'a pas pu être converti : envoyez un PDF plus simple",
+  "reason.out-of-memory": "le boîtier a manqué de mémoire : réessayez, ou allégez le fichier",
   "reason.disk-full": "le disque du boîtier est plein",
   "reason.quoin-not-taking-data": "elle a refusé la suite du document",
   "reason.timed-out": "elle ne répond plus",

@@ -7,10 +7,7 @@ import { isFault } from "../../../daemon/runtime/faults.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { fc } from "../../runner/properties.ts";
 
-const queueOf = (
-  clock: ManualClock,
-  more: { maxRunning?: number; maxWaiting?: number; maxWeight?: number } = {},
-): BoundedQueue =>
+const queueOf = (clock: ManualClock, more: { maxRunning?: number; maxWaiting?: number } = {}): BoundedQueue =>
   createBoundedQueue({ name: "test", clock, maxRunning: 1, maxWaiting: 10, maxPauseMs: 5_000, ...more });
 
 /** Creates a task that finishes when `end` is called. */
@@ -68,42 +65,18 @@ test("a full task queue refuses as overloaded, and accepts again when there is r
   assert.deepEqual(await Promise.all([waiting, third]), ["b", "c"]);
 });
 
-for (const obstacle of ["weight", "a pause"])
-  test(`a full task queue refuses a further task even while ${obstacle} leaves some of its slots idle`, async () => {
-    const queue = queueOf(new ManualClock(), { maxRunning: 3, maxWaiting: 1, maxWeight: 100 });
-    const first = work("a");
-    const running = queue.run(first.run, { weight: obstacle === "weight" ? 100 : 1 });
-    const resume = obstacle === "a pause" ? queue.pause() : undefined;
-    const waiting = queue.run(async () => "b");
-    const refused = queue.run(async () => "c");
-    assert.equal(queue.waiting, 1);
-    await assert.rejects(refused, (error) => isFault(error, "overloaded"));
-    resume?.();
-    first.end();
-    assert.deepEqual(await Promise.all([running, waiting]), ["a", "b"]);
-  });
-
-test("a heavy task waits for capacity, and one heavier than the total runs alone", async () => {
-  const queue = queueOf(new ManualClock(), { maxRunning: 3, maxWeight: 100 });
-  const light = work("light");
-  const heavy = work("heavy");
-  const giant = work("giant");
-  const results = [
-    queue.run(light.run, { weight: 30 }),
-    queue.run(heavy.run, { weight: 80 }),
-    queue.run(giant.run, { weight: 500 }),
-  ];
-  await light.started;
-  await flushPromises();
-  assert.equal(queue.running, 1);
-  light.end();
-  await heavy.started;
-  await flushPromises();
-  assert.equal(queue.running, 1);
-  heavy.end();
-  await giant.started;
-  giant.end();
-  await Promise.all(results);
+test("a full task queue refuses a further task even while a pause leaves some of its slots idle", async () => {
+  const queue = queueOf(new ManualClock(), { maxRunning: 3, maxWaiting: 1 });
+  const first = work("a");
+  const running = queue.run(first.run);
+  const resume = queue.pause();
+  const waiting = queue.run(async () => "b");
+  const refused = queue.run(async () => "c");
+  assert.equal(queue.waiting, 1);
+  await assert.rejects(refused, (error) => isFault(error, "overloaded"));
+  resume();
+  first.end();
+  assert.deepEqual(await Promise.all([running, waiting]), ["a", "b"]);
 });
 
 test("a paused task queue starts nothing until the pause times out, and then runs one task at a time", async () => {
@@ -185,11 +158,10 @@ test("closing the queue rejects waiting tasks and waits for running ones", async
   );
 });
 
-test("under random operations the task queue never exceeds its running, waiting and weight limits, and every task ends", async () => {
+test("under random operations the task queue never exceeds its running and waiting limits, and every task ends", async () => {
   const step = fc.oneof(
     fc.record({
       kind: fc.constant("come" as const),
-      weight: fc.integer({ min: 0, max: 60 }),
       fails: fc.boolean(),
     }),
     fc.record({ kind: fc.constant("end" as const) }),
@@ -200,31 +172,25 @@ test("under random operations the task queue never exceeds its running, waiting 
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60, size: "max" }), async (steps) => {
       const clock = new ManualClock();
-      const queue = queueOf(clock, { maxRunning: 3, maxWaiting: 5, maxWeight: 100 });
+      const queue = queueOf(clock, { maxRunning: 3, maxWaiting: 5 });
       const ends: (() => void)[] = [];
       const resumes: (() => void)[] = [];
       const settled: Promise<unknown>[] = [];
-      let weight = 0;
       for (const one of steps) {
         if (one.kind === "come") {
           const held = work("x");
-          const started = queue.run(
-            async () => {
-              weight += one.weight;
-              ends.push(held.end);
-              await held.run();
-              weight -= one.weight;
-              if (one.fails) throw new Error("fails");
-            },
-            { weight: one.weight },
-          );
+          const started = queue.run(async () => {
+            ends.push(held.end);
+            await held.run();
+            if (one.fails) throw new Error("fails");
+          });
           settled.push(started.catch(() => {}));
         } else if (one.kind === "end") ends.shift()?.();
         else if (one.kind === "pause") resumes.push(queue.pause());
         else if (one.kind === "resume") resumes.shift()?.();
         else clock.advance(one.ms);
         await flushPromises();
-        assert.ok(queue.running <= 3 && queue.waiting <= 5 && weight <= 100);
+        assert.ok(queue.running <= 3 && queue.waiting <= 5);
       }
       for (const resume of resumes) resume();
       for (await flushPromises(); queue.running > 0; await flushPromises())

@@ -70,6 +70,15 @@ test("without any sandbox tool installed, a program is started directly", () => 
 });
 
 for (const [name, sandbox] of variants) {
+  test(`${name}: the kernel kills a sandboxed program and its children first`, {
+    skip: sandbox.choom === undefined,
+  }, async () => {
+    assert.equal(
+      (await run(sandbox, "cat /proc/$$/oom_score_adj /proc/self/oom_score_adj")).out,
+      "1000\n1000\n",
+    );
+  });
+
   test(`${name}: a sandboxed program's memory and CPU time are limited`, {
     skip: sandbox.prlimit === undefined,
   }, async () => {

@@ -25,7 +25,8 @@ const mayDiffer: Readonly<Record<string, RegExp>> = {
   "time has passed, and a box has started":
     /\.(now|startedAt|joinedAt|seenAt|changedAt) |^\/plain-printing \.since/,
   "the ledger has more audit rows": /\.upTo |^\/(ledger\/verification\S*|status) \S*\.(rows|at) /,
-  "these measure the machine": /\.(free|memoryBytes|loop\.\w+|storage\.\w+|store\.(bytes|keys|revision)) /,
+  "these measure the machine":
+    /\.(free|memoryBytes|freeMemoryBytes|loop\.\w+|storage\.\w+|store\.(bytes|keys|revision)) /,
   "a record that was handed over has a new version": /\.version = \d+$/,
   "what the old box's file set is now set in the console": /^\/settings \S+\.(source|where|changed\.\w+) /,
   "a box learns a printer's state when it first asks":

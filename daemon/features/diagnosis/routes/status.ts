@@ -46,6 +46,8 @@ export const statusView = z
      */
     selfTest: z.enum(["running", "passed", "failed"]).exactOptional(),
     memoryBytes: z.int(),
+    /** What the machine, or the limit of its container, has left. */
+    freeMemoryBytes: z.int(),
     loop: z.object({ longestMs: z.int(), long: z.int(), totalMs: z.int() }),
     zone: z.string(),
     clock: clockView,

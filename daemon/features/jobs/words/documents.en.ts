@@ -30,6 +30,7 @@ export const documents = {
     "This PDF is a portfolio. Open it in Adobe Reader, then send each file separately.",
   "refused.document-protected":
     "This document is protected. Print it from its own app, or ask for an unprotected copy.",
+  "refused.document-out-of-memory": "The box ran out of memory for this document. Send a smaller file.",
   "refused.document-too-large": "This document is too large. Send it in several parts.",
   "refused.document-unreadable": "This document can't be read. Send it as a PDF.",
 } as const;

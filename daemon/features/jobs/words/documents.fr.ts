@@ -37,6 +37,8 @@ export const documents: Translation<typeof english> = {
     "Ce PDF est un porte-documents. Ouvrez-le dans Adobe Reader, puis envoyez chaque fichier.",
   "refused.document-protected":
     "Ce document est protégé. Imprimez-le depuis son logiciel, ou demandez une copie sans protection.",
+  "refused.document-out-of-memory":
+    "Le boîtier a manqué de mémoire pour ce document. Envoyez un fichier plus léger.",
   "refused.document-too-large": "Ce document est trop gros. Envoyez-le en plusieurs parties.",
   "refused.document-unreadable": "Ce document est illisible. Envoyez-le en PDF.",
 };

@@ -29,6 +29,8 @@ import type {
   RecognitionTask,
   RecognitionTools,
 } from "./protocol.ts";
+import { memoryTurns } from "../../../runtime/memory-turns.ts";
+import { estimateScanWork } from "../../../printing/documents/memory-needs.ts";
 
 export interface RecognitionRequest {
   readonly options: RecognitionOptions;
@@ -148,7 +150,12 @@ async function recognize(
 }
 
 /** Makes one PDF of PDF, TIFF and JPEG files. Throws if one of them cannot be copied without loss. */
-export async function joinScanFiles(files: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> {
+export function joinScanFiles(files: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> {
+  const bytes = estimateScanWork(files.reduce((sum, { length }) => sum + length, 0));
+  return memoryTurns.run({ bytes, urgency: "screen", signal }, (turn) => joinInSandbox(files, turn));
+}
+
+async function joinInSandbox(files: readonly Uint8Array[], signal: AbortSignal): Promise<Uint8Array> {
   const tools = { sandbox: await findSandbox(), tiff2pdf: await findProgram("tiff2pdf") };
   const task: JoinTask = { lengths: files.map(({ length }) => length), tools };
   const child = startConfined(tools.sandbox, ownNode, [...nodeFlags, joinProgram, JSON.stringify(task)], {

@@ -16,8 +16,8 @@ const programLimits = `-limit pixels ${maxPagePixels} -limit disk 0 -limit threa
 const outputArguments = "-auto-orient -strip -depth 8 -quality 10 png32:-".split(" ");
 const headerBytes = 32;
 
-export function convertPngToPdf(png: HeldDocument): Iterable<Uint8Array> | Refusal {
-  const pixels = readPng(png.slice(0, png.length));
+export async function convertPngToPdf(png: HeldDocument): Promise<Iterable<Uint8Array> | Refusal> {
+  const pixels = await readPng(png);
   return isRefusal(pixels)
     ? pixels
     : writePicturePdf({ ...pixels, stream: compressStream(pixels.rgb, "/ColorSpace/DeviceRGB") });
@@ -37,7 +37,7 @@ export const createBitmapConverter =
     }).finally(() => frame?.close());
     if (isRefusal(png)) return png;
     try {
-      return convertPngToPdf(png);
+      return await convertPngToPdf(png);
     } finally {
       png.close();
     }

@@ -4,7 +4,6 @@ import { type ConversionSpec, isRasterRewrite } from "../../../domain/jobs/conve
 import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import { isRaster, type RasterFormat } from "../../../domain/printers/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
-import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Random } from "../../../runtime/random.ts";
@@ -25,10 +24,14 @@ import { type PclOrder, rewritePcl5 } from "./rewrite-pcl5.ts";
 import { rewritePclXl } from "./rewrite-pclxl.ts";
 import { rewriteRaster } from "./rewrite-raster.ts";
 import { hasNamedInks } from "./named-inks.ts";
+import { createDocumentQueue } from "../document-queue.ts";
+import { estimateConversion } from "../memory-needs.ts";
 
 export interface SourceDocument {
   /** The document's MIME type; PDF if omitted. */
   readonly format?: string;
+  /** The document's length, if it is known. */
+  readonly bytes?: number;
   readonly document: () => AsyncIterable<Uint8Array>;
   /** Adds a watermark to the PDF of the sides that will be printed. The source must be a PDF. */
   readonly stamp?: (sides: HeldDocument) => Promise<HeldDocument>;
@@ -43,7 +46,7 @@ export interface ConvertedDocument {
 
 export interface Conversion {
   /**
-   * Converts a document. Throws Fault engine-failed, disk-full or overloaded, any error of the document's
+   * Converts a document. Throws Fault engine-failed, out-of-memory, disk-full or overloaded, any error of the document's
    * stream, or the signal's reason.
    */
   make(order: ConversionSpec, original: SourceDocument, signal: AbortSignal): Promise<ConvertedDocument>;
@@ -75,6 +78,8 @@ export interface ConversionOptions {
  * seconds, and the user is not notified.
  */
 const maxConcurrent = 2;
+/** A conversion of more sides than this takes no place of the short ones. */
+const maxShortSides = 100;
 const maxWaiting = 200;
 /**
  * The size limit of a document to convert. It is the same as for counting its pages, because the document is
@@ -113,14 +118,15 @@ const correctPcl5Output = (
 /** Creates the converter: a bounded queue of conversions, each writing to an encrypted scratch file. */
 export function createConversion(parts: ConversionOptions): Conversion {
   const { clock, random, directory, keepFreeBytes } = parts;
-  const queue = createBoundedQueue({
+  const queue = createDocumentQueue({
     name: "conversion",
     clock,
+    urgency: "printer",
     maxRunning: maxConcurrent,
+    maxRunningLarge: maxConcurrent,
     maxWaiting,
     maxPauseMs: 0,
   });
-  const closing = new AbortController();
   let machine: Promise<ConversionTools> | undefined;
 
   /** Runs the Ghostscript passes and streams the output of the last one while it renders. */
@@ -203,12 +209,14 @@ export function createConversion(parts: ConversionOptions): Conversion {
       );
     },
     make(order, original, signal) {
-      const combinedSignal = AbortSignal.any([signal, closing.signal]);
-      return queue.run(() => convert(order, original, combinedSignal), { signal: combinedSignal });
+      const heldBytes = isRasterRewrite(order, original.format ?? "") ? 0 : (original.bytes ?? 0);
+      const need = {
+        bytes: estimateConversion(order, heldBytes),
+        isLong: order.impressions > maxShortSides,
+        signal,
+      };
+      return queue.run(need, (turn) => convert(order, original, turn));
     },
-    async close() {
-      closing.abort(new Fault("overloaded", "the box stops", { retry: "later" }));
-      await queue.close();
-    },
+    close: queue.close,
   };
 }

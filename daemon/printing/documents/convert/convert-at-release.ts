@@ -1,16 +1,46 @@
 // Converts formats that printers cannot read to PDF, between release and delivery. The spool keeps only the
-// original; the PDF stays in memory until the printer has it. PostScript can draw something different on a
+// original; the PDF is kept until the printer has it. PostScript can draw something different on a
 // second run, so the pages are compared with those that were priced.
-import { type DocumentFormat, packFacts, toPrintFormat } from "../../../domain/jobs/document.ts";
-import { isRefusal } from "../../../domain/refusal.ts";
+import {
+  type DocumentFacts,
+  type DocumentFormat,
+  packFacts,
+  toPrintFormat,
+} from "../../../domain/jobs/document.ts";
+import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import type { Reservation } from "../../../domain/jobs/reservation.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { Fault, isFault } from "../../../runtime/faults.ts";
 import type { Deliver } from "../../jobs/release.ts";
-import type { HeldDocument } from "../inspect/held-document.ts";
+import { type HeldDocument, streamHeldDocument } from "../inspect/held-document.ts";
+import type { Conversion, ConvertedDocument } from "./conversion.ts";
 import type { Inspection } from "../inspect/inspector-pool.ts";
 
 type Order = Parameters<Deliver>[0];
 type ReservedFacts = Pick<Reservation, "facts">;
+
+export type ToPdf = (
+  ...request: Parameters<Inspection["toPdf"]>
+) => Promise<{ readonly facts: DocumentFacts; readonly pdf: HeldDocument | ConvertedDocument } | Refusal>;
+
+const maxWaitingBytes = 1024 * 1024;
+
+/** Moves a large PDF to an encrypted file, because any number of them may wait for a busy printer. */
+export const keepLargePdfsOnDisk =
+  (toPdf: Inspection["toPdf"], keep: Conversion["keep"]): ToPdf =>
+  async (...request) => {
+    const converted = await toPdf(...request);
+    if (isRefusal(converted) || converted.pdf.length <= maxWaitingBytes) return converted;
+    const { facts, pdf } = converted;
+    try {
+      return { facts, pdf: await keep(streamHeldDocument(pdf)) };
+    } catch (error) {
+      // Printing is what empties a full disk.
+      if (isFault(error, "disk-full")) return toPdf(...request);
+      throw error;
+    } finally {
+      pdf.close();
+    }
+  };
 
 /**
  * Converts the document to be printed to PDF, and calls `action` with the result. If the PDF's pages differ
@@ -19,7 +49,7 @@ type ReservedFacts = Pick<Reservation, "facts">;
 export async function withPdf<T>(
   order: Order,
   { facts: paid }: ReservedFacts,
-  toPdf: Inspection["toPdf"],
+  toPdf: ToPdf,
   signal: AbortSignal,
   action: (order: Order) => Promise<T>,
 ): Promise<T> {
@@ -42,27 +72,21 @@ export async function withPdf<T>(
         retry: "never",
       });
     const format: DocumentFormat = "application/pdf";
-    return await action({ ...order, format, bytes: pdf.length, document: () => streamHeldDocument(pdf) });
+    const content =
+      "read" in pdf
+        ? { bytes: pdf.bytes, document: () => pdf.read() }
+        : { bytes: pdf.length, document: () => streamHeldDocument(pdf) };
+    return await action({ ...order, format, ...content });
   } finally {
-    pdf.close();
+    await pdf.close();
   }
 }
 
 export const deliverAsPdf =
-  (deliver: Deliver, toPdf: Inspection["toPdf"]): Deliver =>
+  (deliver: Deliver, toPdf: ToPdf): Deliver =>
   (order, job, reservation, following) =>
     toPrintFormat(order.format) === order.format
       ? deliver(order, job, reservation, following)
       : withPdf(order, reservation, toPdf, following.signal, (converted) =>
           deliver(converted, job, reservation, following),
         );
-
-const pieceBytes = 256 * 1024;
-
-/**
- * Streams a document that is held in memory, in pieces. Each piece is a copy of the bytes rather than a view
- * of them.
- */
-export async function* streamHeldDocument(pdf: HeldDocument): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < pdf.length; at += pieceBytes) yield pdf.slice(at, at + pieceBytes).slice();
-}

@@ -17,14 +17,13 @@ import type { Log } from "../../../runtime/log.ts";
 import type { Delivery } from "../../jobs/delivery.ts";
 import type { Deliver } from "../../jobs/release.ts";
 import type { PrintOrder } from "../../printers/drivers/driver-interface.ts";
-import type { Inspection } from "../inspect/inspector-pool.ts";
 import type { Conversion } from "./conversion.ts";
-import { withPdf } from "./convert-at-release.ts";
+import { type ToPdf, withPdf } from "./convert-at-release.ts";
 
 export interface ConversionDeps {
   readonly accounting: Pick<Accounting, "query">;
   readonly conversion: Pick<Conversion, "make" | "order">;
-  readonly toPdf: Inspection["toPdf"];
+  readonly toPdf: ToPdf;
   readonly log: Pick<Log, "info">;
 }
 

@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import type { Readable } from "node:stream";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
-import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
+import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
 import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
 
 export interface ConverterLimits {
@@ -56,6 +56,7 @@ export async function runConverter(
   if (code === 0) onStderr?.(stderrTail);
   if (code === 0) return output;
   output.close();
+  if (wasKilledForMemory(child)) return refuse("document-out-of-memory");
   // An ordinary exit code means the document is damaged. A limit or a crash kills the program with a signal,
   // which a shell reports as a code of 128 or more.
   return refuse(

@@ -3,8 +3,9 @@
 import { once } from "node:events";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
-import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
+import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
 import { type GhostscriptRun, sideDoneMarker } from "./ghostscript.ts";
+import { createMemoryFault } from "../../../runtime/memory-turns.ts";
 
 export interface GhostscriptParts {
   readonly gs: string;
@@ -66,6 +67,7 @@ export async function* runGhostscript(
     for await (const chunk of child.stdout ?? []) yield chunk as Uint8Array;
     const hasSucceeded = await ended;
     signal.throwIfAborted();
+    if (wasKilledForMemory(child)) throw createMemoryFault("Ghostscript was killed");
     if (!hasSucceeded) throw engineFault(`Ghostscript failed: ${stderr.words()}`);
     if (stderr.sides() !== sides) throw engineFault(`Ghostscript made ${stderr.sides()} sides of ${sides}`);
   } finally {

@@ -1,16 +1,36 @@
 // Wraps a JPEG in a PDF without re-encoding it, on the paper size that it was priced for.
+import type { DocumentFacts } from "../../../domain/jobs/document.ts";
 import { paperSizes } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { inspectJpeg } from "../inspect/jpeg.ts";
 import { type PlacedPicture, writePicturePdf } from "./picture-pdf.ts";
+import type { Pixels } from "./read-png.ts";
 import { readTiffPages, tiffTags } from "./tiff-pages.ts";
 
 /** Makes a PDF of one page from a JPEG, or refuses one that cannot be read. */
 export function convertJpegToPdf(bytes: Uint8Array): Iterable<Uint8Array> | Refusal {
   const found = inspectJpeg(bytes, inspectDefaults);
-  if (isRefusal(found)) return found;
+  return isRefusal(found) ? found : placeJpeg(readJpegPicture(bytes), found);
+}
+
+/** PDFium unpacks a whole picture to draw it, however small the result is. */
+const maxThumbnailSourcePixels = 4_000_000;
+
+/** Makes the PDF from which a JPEG's thumbnail is drawn. A large photo is replaced by the pixels of its inspection. */
+export function buildThumbnailPdf(
+  bytes: Uint8Array,
+  found: DocumentFacts,
+  readPixels: () => Pixels,
+): Iterable<Uint8Array> | Refusal {
   const picture = readJpegPicture(bytes);
+  if (!picture || picture.width * picture.height <= maxThumbnailSourcePixels)
+    return placeJpeg(picture, found);
+  const { rgb, ...size } = readPixels();
+  return placeJpeg({ ...picture, ...size, stream: { about: "/ColorSpace/DeviceRGB", bytes: rgb } }, found);
+}
+
+function placeJpeg(picture: PlacedPicture | undefined, found: DocumentFacts): Iterable<Uint8Array> | Refusal {
   const sheet = paperSizes[found.pages[0]?.size ?? "other"];
   return picture
     ? writePicturePdf({ ...picture, ...(sheet ? { sheet } : {}) })

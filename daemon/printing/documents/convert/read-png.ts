@@ -1,6 +1,9 @@
-// Decodes PNG (ISO/IEC 15948) to RGB, blending transparency onto white.
-import { inflateSync } from "node:zlib";
+// Decodes PNG (ISO/IEC 15948) to RGB, blending transparency onto white. The file is unpacked line by line,
+// and a large picture is halved on the way.
+import { pipeline } from "node:stream/promises";
+import { createInflate } from "node:zlib";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { ByteSource } from "../inspect/pdf-syntax.ts";
 
 export interface Pixels {
   readonly width: number;
@@ -9,8 +12,11 @@ export interface Pixels {
   readonly rgb: Uint8Array;
 }
 
-/** A4 at 600 dpi is 35 million pixels, which as 16-bit RGBA takes 280 MB while decoding. */
+/** A4 at 600 dpi is 35 million pixels. */
 export const maxPagePixels = 40_000_000;
+/** A larger picture gets half its width and height, which still fills A4 at 235 dpi. */
+const maxWholePixels = 20_000_000;
+const pieceBytes = 64 * 1024;
 
 /** The Adam7 interlace passes, each as start x, start y, step x and step y (§8.2). */
 const passes = [
@@ -40,13 +46,8 @@ interface Header {
 }
 
 /** Decodes a PNG to pixels, or refuses one that is damaged or too large. */
-export function readPng(bytes: Uint8Array, maxPixels = maxPagePixels): Pixels | Refusal {
-  const {
-    IHDR: head = Buffer.alloc(13),
-    PLTE: palette,
-    tRNS: alphas,
-    data,
-  } = parseChunks(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length));
+export async function readPng(file: ByteSource, maxPixels = maxPagePixels): Promise<Pixels | Refusal> {
+  const { IHDR: head = Buffer.alloc(13), PLTE: palette, tRNS: alphas } = readDescription(file);
   const width = head.readUInt32BE(0);
   const height = head.readUInt32BE(4);
   const bits = head[8] ?? 0;
@@ -68,37 +69,95 @@ export function readPng(bytes: Uint8Array, maxPixels = maxPagePixels): Pixels | 
     palette: blendPalette(palette, type === 3 ? alphas : undefined),
     unseen: transparentColor,
   };
-  // Upper bound of the decompressed size. Each pixel row has a filter byte and padding, and an interlaced
-  // picture has up to twice as many rows.
-  const maxInflatedBytes = (Math.ceil((width * bits * samples) / 8) + 16) * (height * 2 + 16);
-  try {
-    return {
-      width,
-      height,
-      rgb: decodePixels(
-        inflateSync(Buffer.concat(data), { maxOutputLength: maxInflatedBytes }),
-        header,
-        head[12] === 1,
-      ),
-    };
-  } catch (error) {
-    // a zlib error, or output beyond `maxInflatedBytes`
-    if (error instanceof Error && "code" in error) return refuse("document-damaged");
-    throw error;
+  const canvas = (width * height > maxWholePixels ? createHalfCanvas : createCanvas)(width, height);
+  const isWhole = await inflateInto(decodeLines(header, head[12] === 1, canvas), file);
+  return isWhole ? canvas.finish() : refuse("document-damaged");
+}
+
+function* listChunks(file: ByteSource): Generator<{ type: string; start: number; end: number }> {
+  for (let at = 8; at + 12 <= file.length; ) {
+    const head = Buffer.from(file.slice(at, at + 8));
+    const end = Math.min(file.length, at + 8 + head.readUInt32BE(0));
+    yield { type: head.toString("latin1", 4), start: at + 8, end };
+    at = end + 4;
   }
 }
 
-function parseChunks(bytes: Buffer): { IHDR?: Buffer; PLTE?: Buffer; tRNS?: Buffer; data: Buffer[] } {
-  const chunks: ReturnType<typeof parseChunks> = { data: [] };
-  for (let at = 8; at + 12 <= bytes.length; ) {
-    const length = bytes.readUInt32BE(at);
-    const type = bytes.toString("latin1", at + 4, at + 8);
-    const chunk = bytes.subarray(at + 8, at + 8 + length);
-    if (type === "IDAT") chunks.data.push(chunk);
-    else if ((type === "IHDR" && length === 13) || type === "PLTE" || type === "tRNS") chunks[type] = chunk;
-    at += length + 12;
-  }
+function readDescription(file: ByteSource): { IHDR?: Buffer; PLTE?: Buffer; tRNS?: Buffer } {
+  const chunks: ReturnType<typeof readDescription> = {};
+  for (const { type, start, end } of listChunks(file))
+    if ((type === "IHDR" && end - start === 13) || type === "PLTE" || type === "tRNS")
+      chunks[type] = Buffer.from(file.slice(start, end));
   return chunks;
+}
+
+function* readPackedData(file: ByteSource): Generator<Uint8Array> {
+  for (const { type, start, end } of listChunks(file))
+    for (let at = start; type === "IDAT" && at < end; at += pieceBytes)
+      yield file.slice(at, Math.min(end, at + pieceBytes));
+}
+
+/** Fills one line after the other with the unpacked data. Says whether there was enough for all. */
+async function inflateInto(lines: Iterator<Uint8Array, undefined>, file: ByteSource): Promise<boolean> {
+  let line = lines.next().value;
+  let filled = 0;
+  const inflate = createInflate({ chunkSize: pieceBytes });
+  // An error of the pipeline also ends the loop below.
+  pipeline(readPackedData(file), inflate).catch(() => undefined);
+  try {
+    for await (const piece of inflate as AsyncIterable<Buffer>) {
+      if (!line) break; // viewers ignore what follows the last line
+      for (let at = 0; line && at < piece.length; ) {
+        const copied = piece.copy(line, filled, at);
+        at += copied;
+        filled = (filled + copied) % line.length;
+        if (filled === 0) line = lines.next().value;
+      }
+    }
+  } catch (error) {
+    if (error instanceof Error && "code" in error) return false; // a zlib error
+    throw error;
+  }
+  return line === undefined;
+}
+
+interface Canvas {
+  paint(x: number, y: number, r: number, g: number, b: number): void;
+  finish(): Pixels;
+}
+
+function createCanvas(width: number, height: number): Canvas {
+  const rgb = new Uint8Array(width * height * 3);
+  return {
+    paint(x, y, r, g, b) {
+      const to = (y * width + x) * 3;
+      rgb[to] = r;
+      rgb[to + 1] = g;
+      rgb[to + 2] = b;
+    },
+    finish: () => ({ width, height, rgb }),
+  };
+}
+
+/** Averages each square of four pixels. It adds up their ink, so that what lies beyond an odd edge is white. */
+function createHalfCanvas(fullWidth: number, fullHeight: number): Canvas {
+  const width = Math.ceil(fullWidth / 2);
+  const height = Math.ceil(fullHeight / 2);
+  const ink = new Uint16Array(width * height * 3);
+  return {
+    paint(x, y, r, g, b) {
+      const to = ((y >> 1) * width + (x >> 1)) * 3;
+      ink[to] = (ink[to] as number) + 255 - r;
+      ink[to + 1] = (ink[to + 1] as number) + 255 - g;
+      ink[to + 2] = (ink[to + 2] as number) + 255 - b;
+    },
+    finish() {
+      // Each byte overwrites a sum that has been read already.
+      const rgb = new Uint8Array(ink.buffer, 0, ink.length);
+      for (let i = 0; i < ink.length; i++) rgb[i] = 255 - (((ink[i] as number) + 2) >> 2);
+      return { width, height, rgb };
+    },
+  };
 }
 
 function blendPalette(
@@ -110,35 +169,27 @@ function blendPalette(
 
 const blend = (value: number, alpha: number): number => 255 - Math.round(((255 - value) * alpha) / 255);
 
-function decodePixels(data: Uint8Array, header: Header, interlaced: boolean): Uint8Array {
+/** Yields a buffer for each line with its filter byte, and paints the line once the caller has filled it. */
+function* decodeLines(
+  header: Header,
+  interlaced: boolean,
+  { paint }: Canvas,
+): Generator<Uint8Array, undefined> {
   const { width, height, bits, samples } = header;
-  const rgb = new Uint8Array(width * height * 3).fill(255);
   const bytesPerPixel = Math.max(1, (bits * samples) >> 3);
-  let at = 0;
   for (const [left, top, stepX, stepY] of interlaced ? passes : wholePicture) {
     const columns = Math.ceil((width - left) / stepX);
     if (columns <= 0) continue;
-    const length = Math.ceil((columns * bits * samples) / 8);
-    let above: Uint8Array = new Uint8Array(length);
+    const above = new Uint8Array(Math.ceil((columns * bits * samples) / 8));
+    const filtered = new Uint8Array(1 + above.length);
+    const line = filtered.subarray(1);
     for (let y = top; y < height; y += stepY) {
-      const line = data.subarray(at + 1, at + 1 + length);
-      unfilter(data[at] ?? 0, line, above, bytesPerPixel);
-      decodeLine(
-        line,
-        header,
-        (column, r, g, b) => {
-          const to = (y * width + left + column * stepX) * 3;
-          rgb[to] = r;
-          rgb[to + 1] = g;
-          rgb[to + 2] = b;
-        },
-        columns,
-      );
-      above = line;
-      at += length + 1;
+      yield filtered;
+      unfilter(filtered[0] ?? 0, line, above, bytesPerPixel);
+      decodeLine(line, header, (column, r, g, b) => paint(left + column * stepX, y, r, g, b), columns);
+      above.set(line);
     }
   }
-  return rgb;
 }
 
 /** Reverses the PNG filter of one line, in place (§9.2). */

@@ -3,7 +3,12 @@
 // that it starts gets tighter limits, and can write only to the inspector's in-memory folder.
 import { type DocumentFormat, officeFormats, xpsFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type HeldDocument, holdDocument, tmpfsDirectory } from "../inspect/held-document.ts";
+import {
+  type HeldDocument,
+  holdDocument,
+  streamHeldDocument,
+  tmpfsDirectory,
+} from "../inspect/held-document.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
@@ -53,7 +58,10 @@ export async function toPdf(
   // Copy the PDF rather than return it, because inspecting it later appends repaired objects to it, and the
   // input must not change.
   if (format === "application/pdf")
-    return holdDocument([readAll(document)], { maxBytes: limits.maxBytes, directory: tmpfsDirectory });
+    return holdDocument(streamHeldDocument(document), {
+      maxBytes: limits.maxBytes,
+      directory: tmpfsDirectory,
+    });
   const path = found[format];
   const converter = converters[format];
   if (path === undefined || converter === undefined) return refuse("document-format-not-supported");

@@ -16,16 +16,16 @@ import { formatWhen } from "../../../words/format.ts";
 import type { Language } from "../../../words/index.ts";
 import type { Delivery } from "../../jobs/delivery.ts";
 import type { Deliver } from "../../jobs/release.ts";
-import type { HeldDocument } from "../inspect/held-document.ts";
+import { type HeldDocument, streamHeldDocument } from "../inspect/held-document.ts";
 import type { Inspection } from "../inspect/inspector-pool.ts";
 import type { Conversion } from "./conversion.ts";
-import { streamHeldDocument, withPdf } from "./convert-at-release.ts";
+import { type ToPdf, withPdf } from "./convert-at-release.ts";
 import type { StampOrder } from "./watermark-pdf.ts";
 
 export interface WatermarkDeps {
   readonly accounting: Pick<Accounting, "query">;
   readonly conversion: Pick<Conversion, "make">;
-  readonly inspection: Pick<Inspection, "toPdf" | "stamp">;
+  readonly inspection: Pick<Inspection, "stamp"> & { readonly toPdf: ToPdf };
   readonly site: { readonly language: Language };
   readonly zone: string;
   /** Sends a document unchanged. */
@@ -67,7 +67,8 @@ export function withWatermarks(deps: WatermarkDeps, deliverUnstamped: Deliver): 
       if (isRefusal(stamped)) throw watermarkFault(stamped.refused);
       return stamped.pdf;
     };
-    const convert = ({ document }: typeof order) => conversion.make(plan.making, { document, stamp }, signal);
+    const convert = ({ document, bytes }: typeof order) =>
+      conversion.make(plan.making, { document, bytes, stamp }, signal);
     const converted = await (order.format === "application/pdf" && !facts.needsCorrection
       ? convert(order)
       : withPdf(order, reservation, inspection.toPdf, signal, convert));

@@ -71,6 +71,13 @@ export async function holdDocument(
 export const createHeldDocument = (directory: string | undefined): HeldDocument =>
   new BufferedHeldDocument(directory);
 
+const pieceBytes = 256 * 1024;
+
+/** Streams a held document in pieces. Each is a copy, which outlasts the document. */
+export async function* streamHeldDocument(document: HeldDocument): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < document.length; at += pieceBytes) yield document.slice(at, at + pieceBytes).slice();
+}
+
 const openUnnamed = (directory: string): number => openSync(directory, constants.O_RDWR | unnamedFile, 0o600);
 
 class BufferedHeldDocument implements HeldDocument {

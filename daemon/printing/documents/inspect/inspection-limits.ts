@@ -27,14 +27,12 @@ export interface InspectSettings {
    * such limit.
    */
   readonly maxBytes: number;
-  /** Maximum total size of the documents being inspected at the same time. */
-  readonly maxBytesAtOnce: number;
   /**
    * Wall-clock timeout for one attempt to inspect a document. There are two attempts, and the second uses the
    * other PDF rendering engine (PDFium or poppler).
    */
   readonly timeoutMs: number;
-  /** Maximum number of inspector processes. Each uses 115–130 MB while working (measured). */
+  /** How many everyday documents are inspected at once, memory permitting. Half as many large ones may join them. */
   readonly inspectors: number;
   /** An inspector that has been idle this long is stopped. */
   readonly idleMs: number;
@@ -61,7 +59,6 @@ export const inspectDefaults: InspectSettings = {
   maxPages: maxDocumentPages,
   maxPagePixels: 8_000_000,
   maxBytes: 256 * 1024 * 1024,
-  maxBytesAtOnce: 320 * 1024 * 1024,
   timeoutMs: 60_000,
   inspectors: 2,
   idleMs: 60_000,

@@ -31,11 +31,12 @@ import {
   createHeldDocument,
   type HeldDocument,
   holdDocument,
+  streamHeldDocument,
   supportsUnnamedFiles,
   tmpfsDirectory,
 } from "./held-document.ts";
 import type { InspectSettings } from "./inspection-limits.ts";
-import { inspectJpeg } from "./jpeg.ts";
+import { decodeJpegSmall } from "./jpeg.ts";
 import { createPclDecoder } from "./pcl.ts";
 import { inspectPdf, type PdfTools } from "./pdf.ts";
 import type { PdfEngineName } from "./pdf-engine.ts";
@@ -45,6 +46,7 @@ import { createPwgDecoder } from "./pwg.ts";
 import type { RasterDecoder } from "./raster.ts";
 import type { InspectorResult } from "./result-validation.ts";
 import { createUrfDecoder } from "./urf.ts";
+import { buildThumbnailPdf } from "../convert/jpeg-pdf.ts";
 
 /** The payload of the first frame, which configures the inspector. */
 export interface InspectorSetup {
@@ -70,8 +72,6 @@ export interface InspectionRequest {
   /** The commands of the driver that the document's queue is tied to. */
   readonly commands?: readonly DriverCommand[];
 }
-
-const pieceBytes = 256 * 1024;
 
 /** Thumbnail resolution: a sheet comes out about a thumb's width on a phone. */
 const thumbnailDpi = 30;
@@ -162,11 +162,8 @@ class InspectorProcess {
     try {
       if (request.stamp) return await this.#stamp(document, request.stamp, makers);
       if (request.picture !== undefined) return await this.#sendPicture(document, settings, request.picture);
-      if (request.format === "image/jpeg" && !request.pdf) {
-        const found = inspectJpeg(document.slice(0, document.length), settings);
-        if (request.firstPage && !isRefusal(found)) await this.#sendJpegThumbnail(document, makers, settings);
-        return found;
-      }
+      if (request.format === "image/jpeg" && !request.pdf)
+        return await this.#inspectJpeg(request, document, settings);
       const tools: PdfTools = {
         settings,
         poppler: directory === undefined ? undefined : poppler,
@@ -208,6 +205,7 @@ class InspectorProcess {
       request.password === undefined
         ? await toPdf(request.format, document, makers, limits)
         : await this.#unlock(document, request.password);
+    document.close(); // its memory is needed for rendering
     // If a converter or document left files behind, retire this inspector so that they are deleted with it.
     if (readdirSync(scratchFolder).length > 0) this.#isSpent = true;
     if (isRefusal(pdf)) return pdf;
@@ -252,9 +250,7 @@ class InspectorProcess {
   }
 
   async #sendPdf(pdf: HeldDocument): Promise<void> {
-    for (let at = 0; at < pdf.length; at += pieceBytes) {
-      // copy: the document may be closed before the pipe has sent it
-      const piece = pdf.slice(at, at + pieceBytes).slice();
+    for await (const piece of streamHeldDocument(pdf)) {
       this.#out.write(encodeFrameHeader(frameKinds.bytes, piece.length));
       if (!this.#out.write(piece)) await once(this.#out, "drain");
     }
@@ -272,24 +268,22 @@ class InspectorProcess {
     await this.#sendPicture(pdf, { ...settings, dpi: thumbnailDpi }, 1);
   }
 
-  async #sendJpegThumbnail(
+  async #inspectJpeg(
+    { firstPage }: InspectionRequest,
     document: HeldDocument,
-    makers: PdfConverters,
     settings: InspectSettings,
-  ): Promise<void> {
-    const { maxBytes, maxPages, timeoutMs } = settings;
-    const pdf = await toPdf("image/jpeg", document, makers, {
-      maxBytes,
-      maxPages,
-      cpuSeconds: Math.ceil(timeoutMs / 2_000),
-      asks: () => undefined,
-    });
-    if (isRefusal(pdf)) return;
-    try {
+  ): Promise<DocumentFacts | Refusal> {
+    const bytes = document.slice(0, document.length);
+    document.close();
+    const decoded = decodeJpegSmall(bytes, settings);
+    if (isRefusal(decoded)) return decoded;
+    const { facts, readPixels } = decoded;
+    const pieces = firstPage && buildThumbnailPdf(bytes, facts, readPixels);
+    if (!pieces || isRefusal(pieces)) return facts;
+    const pdf = await holdDocument(pieces, { maxBytes: maxThumbnailSourceBytes, directory: undefined });
+    if (!isRefusal(pdf))
       await this.#sendThumbnail(pdf, { settings, avoid: undefined, trying: () => undefined });
-    } finally {
-      pdf.close();
-    }
+    return facts;
   }
 
   /**

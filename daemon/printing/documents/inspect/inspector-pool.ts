@@ -2,11 +2,10 @@
 // or a refusal. A small pool of inspector processes takes documents from a bounded queue. The queue pauses
 // while clients are uploading documents. A malicious document can affect only the process that inspects it.
 import type { DriverCommand } from "../../../domain/printers/queue-driver.ts";
-import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../../domain/jobs/document.ts";
+import type { DocumentFacts, DocumentFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { createBoundedQueue } from "../../../runtime/bounded-queue.ts";
 import type { Clock } from "../../../runtime/clock.ts";
-import { Fault } from "../../../runtime/faults.ts";
+import { Fault, isFault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { findProgram, findSandbox, type Sandbox } from "../../../runtime/sandbox.ts";
 import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
@@ -15,6 +14,9 @@ import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-do
 import { type InspectSettings, inspectDefaults } from "./inspection-limits.ts";
 import { type InspectionTask, type Inspector, InspectorLost, startInspector } from "./inspector-process.ts";
 import type { PdfEngineName } from "./pdf-engine.ts";
+import { createMemoryFault, isLargeNeed, memoryTurns } from "../../../runtime/memory-turns.ts";
+import { createDocumentQueue } from "../document-queue.ts";
+import { estimateInspection } from "../memory-needs.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;
@@ -26,7 +28,7 @@ export interface InspectionOptions {
 
 export interface Inspection {
   /**
-   * Inspects a document. `open` may be called twice. `onFirstPage` receives a PNG thumbnail of page 1 if it
+   * Inspects a document. `open` may be called several times. `onFirstPage` receives a PNG thumbnail of page 1 if it
    * can be rendered. Throws Fault overloaded if the queue is full, the signal's reason, or any error of the
    * stream. `commands` are those of the driver that the document's queue is tied to.
    */
@@ -49,7 +51,7 @@ export interface Inspection {
     size: number,
     signal?: AbortSignal,
   ): Promise<ConvertedPdf | Refusal>;
-  /** Adds a watermark to each page of a PDF that Ghostscript has written. The caller closes the result. */
+  /** Adds a watermark to each page of a PDF that Ghostscript has written, within that conversion's turn. The caller closes the result. */
   stamp(
     open: () => AsyncIterable<Uint8Array>,
     size: number,
@@ -108,30 +110,21 @@ interface InstalledTools {
 export function createInspection(options: InspectionOptions): Inspection {
   const { clock, log } = options;
   const settings: InspectSettings = { ...inspectDefaults, ...options.settings };
-  const queue = createBoundedQueue({
+  const queue = createDocumentQueue({
     name: "inspection",
+    urgency: "screen",
     clock,
     maxRunning: settings.inspectors,
+    maxRunningLarge: Math.ceil(settings.inspectors / 2),
     maxWaiting: settings.maxWaiting,
-    maxWeight: settings.maxBytesAtOnce,
     maxPauseMs: settings.maxPauseMs,
   });
-  const printingQueue = createBoundedQueue({
+  const printingQueue = createDocumentQueue({
     name: "documents for printers",
+    urgency: "printer",
     clock,
     maxRunning: 1,
-    maxWaiting: settings.maxWaiting,
-    maxWeight: settings.maxBytesAtOnce,
-    maxPauseMs: 0,
-  });
-  /**
-   * Office documents are inspected one at a time, in their own queue. Each needs 300 MB of memory and takes
-   * as long as a hundred other documents.
-   */
-  const officeQueue = createBoundedQueue({
-    name: "office documents",
-    clock,
-    maxRunning: 1,
+    maxRunningLarge: 1,
     maxWaiting: settings.maxWaiting,
     maxPauseMs: 0,
   });
@@ -162,10 +155,11 @@ export function createInspection(options: InspectionOptions): Inspection {
     return inspector;
   };
 
-  const releaseInspector = (inspector: Inspector): void => {
-    if (!inspector.fit) {
+  const releaseInspector = async (inspector: Inspector, task: SizedTask): Promise<void> => {
+    const isSurplus = memoryTurns.isTight && (idleInspectors.length > 0 || isLargeNeed(task));
+    if (!inspector.fit || isSurplus) {
       inspector.kill();
-      return;
+      return inspector.gone;
     }
     const cancel = clock.after(settings.idleMs, () => {
       idleInspectors.splice(
@@ -177,12 +171,15 @@ export function createInspection(options: InspectionOptions): Inspection {
     idleInspectors.push({ inspector, cancel });
   };
 
-  const inspect = async (task: Omit<InspectionTask, "avoid">, signal: AbortSignal | undefined) => {
+  const inspect = async (task: SizedTask, signal: AbortSignal) => {
     let avoid: PdfEngineName | undefined;
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       const inspector = await acquireInspector();
       try {
-        return await inspector.inspect({ ...task, avoid }, signal);
+        const found = await inspector.inspect({ ...task, avoid }, signal);
+        if (isRefusal(found) && found.refused === "document-out-of-memory")
+          throw new InspectorLost(undefined, true);
+        return found;
       } catch (error) {
         if (closing) throw new Fault("overloaded", "inspection is closed", { retry: "later", cause: error });
         if (!(error instanceof InspectorLost)) throw error;
@@ -192,43 +189,18 @@ export function createInspection(options: InspectionOptions): Inspection {
           attempt,
           engine: error.trying,
           inspector: inspector.pid,
+          lackedMemory: error.lackedMemory,
         });
+        if (error.lackedMemory) throw createMemoryFault("an inspector or its program was killed");
+        if (task.picture) break; // only one engine draws pictures
       } finally {
-        releaseInspector(inspector);
+        await releaseInspector(inspector, task);
       }
     }
     return refuse("document-unreadable");
   };
 
-  const renderPage = async (
-    open: () => AsyncIterable<Uint8Array>,
-    page: number,
-  ): Promise<Uint8Array | undefined> => {
-    let png: Uint8Array | undefined;
-    const inspector = await acquireInspector();
-    try {
-      await inspector.inspect(
-        {
-          format: "application/pdf",
-          open,
-          avoid: undefined,
-          picture: { page, take: (image) => (png = image) },
-        },
-        undefined,
-      );
-      return png;
-    } catch (error) {
-      if (error instanceof InspectorLost && !closing) return undefined;
-      throw error;
-    } finally {
-      releaseInspector(inspector);
-    }
-  };
-
-  const convert = async (
-    task: Pick<InspectionTask, "format" | "open" | "password" | "stamp">,
-    signal: AbortSignal | undefined,
-  ) => {
+  const convert = async (task: SizedTask, signal: AbortSignal) => {
     let converted: HeldDocument | undefined;
     const pdf = () => {
       converted?.close(); // close the partial PDF of an earlier attempt, whose inspector process died
@@ -253,37 +225,29 @@ export function createInspection(options: InspectionOptions): Inspection {
   return {
     async picture(open, size, page) {
       if (size > settings.maxBytes) return undefined;
-      return queue.run(() => renderPage(open, page), { weight: size, signal: undefined });
+      let png: Uint8Array | undefined;
+      const picture = { page, take: (image: Uint8Array) => void (png = image) };
+      const task = { ...sizeTask("application/pdf", open, size), picture };
+      await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
+      return png;
     },
-    async inspect(format, open, size, signal, onFirstPage, commands) {
-      if (isHeldWhole(format) && size > settings.maxBytes)
-        return refuse("document-too-large", { bytes: size });
-      return (isOffice(format) ? officeQueue : queue).run(
-        () => inspect({ format, open, firstPage: onFirstPage, commands }, signal),
-        {
-          weight: isHeldWhole(format) ? size : 0,
-          signal,
-        },
-      );
+    async inspect(format, open, size, signal, firstPage, commands) {
+      const heldBytes = isHeldWhole(format) ? size : 0;
+      if (heldBytes > settings.maxBytes) return refuse("document-too-large", { bytes: size });
+      const task = { ...sizeTask(format, open, heldBytes), firstPage, commands };
+      return queue.run({ bytes: task.bytes, signal }, (turn) => inspect(task, turn)).catch(refuseForMemory);
     },
     async toPdf(format, open, size, signal) {
       if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
-      return (isOffice(format) ? officeQueue : printingQueue).run(() => convert({ format, open }, signal), {
-        weight: size,
-        signal,
-      });
+      const task = sizeTask(format, open, size);
+      return printingQueue.run({ bytes: task.bytes, signal }, (turn) => convert(task, turn));
     },
     stamp: (open, size, stamp, signal) =>
-      printingQueue.run(() => convert({ format: "application/pdf", open, stamp }, signal), {
-        weight: size,
-        signal,
-      }),
+      convert({ ...sizeTask("application/pdf", open, size), stamp }, signal),
     async unlock(open, size, password) {
       if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
-      return printingQueue.run(() => convert({ format: "application/pdf", open, password }, undefined), {
-        weight: size,
-        signal: undefined,
-      });
+      const task = { ...sizeTask("application/pdf", open, size), password };
+      return printingQueue.run(task, (turn) => convert(task, turn));
     },
     formats: async () => [
       ...new Set([...builtInFormats, ...(Object.keys((await getTools()).makers.found) as DocumentFormat[])]),
@@ -292,7 +256,7 @@ export function createInspection(options: InspectionOptions): Inspection {
     idle: queue.idle,
     async close() {
       closing = true;
-      const closed = Promise.all([queue.close(), printingQueue.close(), officeQueue.close()]);
+      const closed = Promise.all([queue.close(), printingQueue.close()]);
       for (const { cancel } of idleInspectors.splice(0)) cancel();
       for (const inspector of allInspectors) inspector.kill();
       await closed;
@@ -304,7 +268,19 @@ export function createInspection(options: InspectionOptions): Inspection {
   };
 }
 
-const isOffice = (format: DocumentFormat): boolean => officeFormats.some((each) => each === format);
+/** A task with the memory that it is expected to need. */
+type SizedTask = Omit<InspectionTask, "avoid"> & { readonly bytes: number };
+
+const sizeTask = (format: DocumentFormat, open: InspectionTask["open"], heldBytes: number): SizedTask => ({
+  format,
+  open,
+  bytes: estimateInspection(format, heldBytes),
+});
+
+function refuseForMemory(error: unknown): Refusal {
+  if (isFault(error, "out-of-memory")) return refuse("document-out-of-memory");
+  throw error;
+}
 
 /**
  * The formats (rasters and PCL) that are inspected as their bytes arrive, without holding the whole document

@@ -10,7 +10,13 @@ import { type DocumentFacts, type DocumentFormat, officeFormats } from "../../..
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { packagesFolder, productFolder } from "../../../runtime/installation.ts";
-import { killGroup, ownNode, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
+import {
+  killGroup,
+  ownNode,
+  type Sandbox,
+  startConfined,
+  wasKilledForMemory,
+} from "../../../runtime/sandbox.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { fontFolders } from "../convert/system-fonts.ts";
 import type { StampOrder } from "../convert/watermark-pdf.ts";
@@ -59,8 +65,10 @@ export interface Inspector {
 export class InspectorLost extends Error {
   /** The PDF engine that was running at the time. */
   readonly trying: PdfEngineName | undefined;
-  constructor(reason: string, trying: PdfEngineName | undefined) {
-    super(reason);
+  readonly lackedMemory: boolean;
+  constructor(trying: PdfEngineName | undefined, lackedMemory: boolean) {
+    super("inspector ended amid a document");
+    this.lackedMemory = lackedMemory;
     this.trying = trying;
   }
 }
@@ -166,7 +174,9 @@ class RunningInspector implements Inspector {
     this.#timeoutMs = setup.settings.timeoutMs;
     this.#maxPages = setup.settings.maxPages;
     this.#input = child.stdin as Writable;
-    this.#input.on("error", () => this.kill()); // EPIPE: the process has exited or is exiting
+    // A pipe breaks when the process is exiting. Killing it then would hide why it ended.
+    const retire = (): void => void (this.#fit = false);
+    this.#input.on("error", retire);
     this.gone = new Promise((resolve) => {
       const end = (): void => {
         this.#fit = false;
@@ -178,7 +188,7 @@ class RunningInspector implements Inspector {
     });
     const reader = createFrameReader();
     const output = child.stdio[3] as NodeJS.ReadableStream | null;
-    output?.on("error", () => this.kill());
+    output?.on("error", retire);
     output?.on("data", (chunk: Uint8Array) => {
       try {
         for (const frame of reader.push(chunk)) this.#onFrame?.(frame);
@@ -203,6 +213,7 @@ class RunningInspector implements Inspector {
   }
 
   async inspect(task: InspectionTask, signal: AbortSignal | undefined): Promise<DocumentFacts | Refusal> {
+    signal?.throwIfAborted();
     let trying: PdfEngineName | undefined;
     const takePdf = task.pdf?.();
     const takePicture = task.picture?.take ?? task.firstPage;
@@ -214,7 +225,7 @@ class RunningInspector implements Inspector {
     );
     signal?.addEventListener("abort", stop, { once: true });
     const result = new Promise<DocumentFacts | Refusal>((resolve, reject) => {
-      this.#onLost = (): void => reject(new InspectorLost("inspector ended amid a document", trying));
+      this.#onLost = (): void => reject(new InspectorLost(trying, wasKilledForMemory(this.#child)));
       this.#onFrame = (frame): void => {
         if (frame.kind === frameKinds.trying) trying = parseEngineName(frame);
         else if (frame.kind === frameKinds.bytes && takePdf) takePdf(frame.payload);

@@ -1,8 +1,10 @@
 // Inspects a JPEG (ITU T.81, JFIF 1.02) as one page, to find its colour and size. It is decoded only at the
 // resolution needed for that.
+import { assert } from "../../../domain/bug.ts";
 import type { DocumentFacts, SizeClass } from "../../../domain/jobs/document.ts";
 import { sizeClass } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
+import type { Pixels } from "../convert/read-png.ts";
 import type { ColorRule } from "./inspection-limits.ts";
 import { clampToByte, createJpegPlanes, type JpegComponent } from "./jpeg-planes.ts";
 import { buildHuffmanTable, createScanDecoder, type HuffmanTable, JpegDamage } from "./jpeg-scan.ts";
@@ -19,8 +21,19 @@ const paperInches = { short: 8.27, long: 11.69 };
 
 /** Finds the colour and size of a JPEG's page, or refuses it as damaged or unreadable. */
 export function inspectJpeg(bytes: Uint8Array, rule: JpegRule): DocumentFacts | Refusal {
+  const decoded = decodeJpegSmall(bytes, rule);
+  return isRefusal(decoded) ? decoded : decoded.facts;
+}
+
+/** Like `inspectJpeg`. `readPixels` gives the picture at the inspection's resolution, without decoding it again. */
+export function decodeJpegSmall(
+  bytes: Uint8Array,
+  rule: JpegRule,
+): { readonly facts: DocumentFacts; readPixels(): Pixels } | Refusal {
   try {
-    return new JpegReader(bytes, rule).read();
+    const reader = new JpegReader(bytes, rule);
+    const facts = reader.read();
+    return isRefusal(facts) ? facts : { facts, readPixels: () => reader.readPixels() };
   } catch (error) {
     if (error instanceof JpegDamage) return refuse(error.known ? "document-unreadable" : "document-damaged");
     throw error;
@@ -100,6 +113,14 @@ class JpegReader {
     let dark = 0;
     for (let i = 0; i < length; i++) if (Math.min(...at(i)) < whiteLevel) dark += 1;
     return dark * pixelsPerSpeck <= length;
+  }
+
+  readPixels(): Pixels {
+    assert(this.#frame !== undefined, "the picture has been read");
+    const { length, at } = this.#pixels(this.#frame);
+    const rgb = new Uint8Array(length * 3);
+    for (let i = 0; i < length; i++) rgb.set(at(i), i * 3);
+    return { ...this.#grid(this.#frame.width, this.#frame.height), rgb };
   }
 
   /** Returns the next marker code, skipping fill bytes and any leftovers of the previous scan. */

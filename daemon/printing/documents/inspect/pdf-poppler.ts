@@ -1,11 +1,12 @@
 // Renders PDF pages with poppler's pdftoppm. Each document gets one process, which reads a tmpfs file and
 // streams its page images through a pipe.
 import type { ChildProcess } from "node:child_process";
-import { killGroup, type Sandbox, startConfined } from "../../../runtime/sandbox.ts";
+import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "./held-document.ts";
 import type { InspectSettings } from "./inspection-limits.ts";
 import type { Drawing } from "./pdf-engine.ts";
 import { createPpmReader } from "./ppm.ts";
+import { refuse } from "../../../domain/refusal.ts";
 
 export interface Poppler {
   /** Full path of pdftoppm. */
@@ -50,6 +51,7 @@ export async function drawWithPoppler(
       if (!reader.push(chunk)) return "gave-up";
     }
     const hasSucceeded = await ended;
+    if (wasKilledForMemory(child)) return refuse("document-out-of-memory");
     if (!hasSucceeded || !reader.complete || reader.pictures.length === 0) return "gave-up";
     if (pages !== undefined && reader.pictures.length !== pages) return "gave-up";
     return reader.pictures.map(({ width, height, color, isBlank }) => ({

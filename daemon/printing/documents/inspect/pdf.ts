@@ -73,6 +73,7 @@ async function drawPages(
     tools.trying(engine);
     const drawing = await draw(engine, document, tree, tools);
     if (drawing === "gave-up") continue;
+    if (isRefusal(drawing) && drawing.refused === "document-out-of-memory") return drawing;
     if (isRefusal(drawing)) refusal ??= drawing;
     else {
       tools.blank?.(drawing.flatMap(({ isBlank }, i) => (isBlank ? [i + 1] : [])));

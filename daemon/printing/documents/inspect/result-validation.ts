@@ -48,6 +48,7 @@ const refusals: ReadonlySet<unknown> = new Set<RefusalCode>([
   "document-password-error",
   "document-portfolio",
   "document-protected",
+  "document-out-of-memory",
   "document-too-large",
   "document-unreadable",
 ]);

@@ -29,6 +29,7 @@ import { badInput, type Refusal, type RefusalCode, refuse } from "../../../domai
 import { isUserActive } from "../../../domain/people/user.ts";
 import {
   hasLevel,
+  memoryProblemFrom,
   placeholderProblemsFrom,
   senderAddressFrom,
   senderStepsFrom,
@@ -176,6 +177,7 @@ const uncountableProblems: readonly (RefusalCode | undefined)[] = [
   "document-damaged",
   "document-empty",
   "document-format-not-supported",
+  "document-out-of-memory",
   "document-too-large",
   "document-unreadable",
 ];
@@ -187,10 +189,13 @@ const placeholderProblems: readonly (RefusalCode | undefined)[] = [
 ];
 
 /** Replaces a problem that not every box of the cluster knows yet by one with the same remedy. */
-const fitProblemToLevel = (view: View, document: JobDocument): JobDocument =>
-  placeholderProblems.includes(document.problem) && !hasLevel(view, placeholderProblemsFrom)
+function fitProblemToLevel(view: View, document: JobDocument): JobDocument {
+  if (document.problem === "document-out-of-memory" && !hasLevel(view, memoryProblemFrom))
+    return { ...document, problem: "document-unreadable" };
+  return placeholderProblems.includes(document.problem) && !hasLevel(view, placeholderProblemsFrom)
     ? { ...document, problem: "document-for-program" }
     : document;
+}
 
 /** Records what inspection found in a job's document, and notifies the owner if it cannot be printed. */
 export function describeDocument(command: Command<"describe-document">, view: View): Job | Refusal {

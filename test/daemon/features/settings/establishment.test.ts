@@ -62,13 +62,13 @@ test("setting the establishment's name is refused while the cluster has a box on
   assert.deepEqual((await requestApi(it.web, "GET", path)).json, { ...school, version: 0 });
 });
 
-test("a logo is scaled down to fit, and an invalid PNG is refused", () => {
-  const photo = buildLogo(Buffer.from(encodePng(randomBytes(640 * 480 * 4), 640, 480)));
+test("a logo is scaled down to fit, and an invalid PNG is refused", async () => {
+  const photo = await buildLogo(Buffer.from(encodePng(randomBytes(640 * 480 * 4), 640, 480)));
   assert.ok(!isRefusal(photo));
   const png = Buffer.from(photo.png, "base64");
   assert.ok(png.length <= maxLogoBytes && photo.height >= 100, `${png.length} bytes, ${photo.height} rows`);
-  assert.partialDeepStrictEqual(readPng(png), { width: photo.width, height: photo.height });
-  assert.partialDeepStrictEqual(buildLogo(drawPlain(3_000, 1)), { width: 640, height: 1 });
+  assert.partialDeepStrictEqual(await readPng(png), { width: photo.width, height: photo.height });
+  assert.partialDeepStrictEqual(await buildLogo(drawPlain(3_000, 1)), { width: 640, height: 1 });
   const huge = drawPlain(8, 8);
   huge.writeUInt32BE(900_000, 16);
   for (const [file, refused] of [
@@ -78,12 +78,12 @@ test("a logo is scaled down to fit, and an invalid PNG is refused", () => {
     [huge, "logo-too-large"],
     [drawPlain(8, 8, 255), "logo-blank"],
   ] as const)
-    assert.deepEqual(buildLogo(file), { refused });
+    assert.deepEqual(await buildLogo(file), { refused });
 });
 
 test("outgoing mail carries the establishment's name and logo, but a fax does not", async () => {
   await using server = await startSmtpServer();
-  const logo = buildLogo(drawPlain(40, 20));
+  const logo = await buildLogo(drawPlain(40, 20));
   assert.ok(!isRefusal(logo));
   const servers = new MailServers({
     config: { mail: mailSettings(server.port) },

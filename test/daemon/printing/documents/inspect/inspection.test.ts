@@ -94,7 +94,7 @@ test("a document is inspected again if its process is killed, without affecting 
   assert.ok(!inspection.inspectors().includes(victim));
 });
 
-test("a document that crashes the process analysing it twice is marked unreadable", async () => {
+test("a document whose inspector is killed twice is held for lack of memory", async () => {
   const inspection = inspectionWith({ inspectors: 1 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const looking = inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
@@ -103,7 +103,7 @@ test("a document that crashes the process analysing it twice is marked unreadabl
   const second = await eventually(() => inspection.inspectors().find((pid) => pid !== first));
   process.kill(second, "SIGKILL");
   const found = await looking;
-  assert.deepEqual(found, { refused: "document-unreadable" });
+  assert.deepEqual(found, { refused: "document-out-of-memory" });
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("document-a4.pdf"))));
 });
 
@@ -147,7 +147,7 @@ test("inspecting a large document leaves no plaintext file behind, even after SI
     process.kill(inspector, "SIGKILL");
     await eventually(() => !inspection.inspectors().includes(inspector));
   }
-  assert.deepEqual(await looking, { refused: "document-unreadable" });
+  assert.deepEqual(await looking, { refused: "document-out-of-memory" });
   assert.deepEqual(scratchFiles(), before);
 });
 

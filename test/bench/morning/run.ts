@@ -1,0 +1,75 @@
+// Runs the heavy morning against a box on this machine, where all its work fits side by side.
+// `npm run test:vm -- --memory 1024` runs it where memory is short.
+import { readFile } from "node:fs/promises";
+import { mebibyte } from "../../../daemon/runtime/free-memory.ts";
+import { listProcessTree } from "../../daemon/printing/documents/inspect/inspection-fixture.ts";
+import { removeDirectory, startBoxProcess } from "../../e2e/box-process.ts";
+import { freePort } from "../../fakes/free-port.ts";
+import { RemoteBox } from "../../vm/box.ts";
+import { password } from "../../vm/site.ts";
+import { type Figure, figureAtMost } from "../figure.ts";
+import { maxKeptBytes, runMorning } from "./morning.ts";
+
+/** The private memory of a process and all its descendants, without their files in memory. */
+async function readTreeMemory(root: number): Promise<number> {
+  let bytes = 0;
+  for (const { pid } of listProcessTree(root)) {
+    const status = await readFile(`/proc/${pid}/status`, "utf8").catch(() => "");
+    bytes += Number(/RssAnon:\s*(\d+)/.exec(status)?.[1] ?? 0) * 1024;
+  }
+  return bytes;
+}
+
+export async function runBenchmarks(): Promise<Figure[]> {
+  const host = "127.0.0.1";
+  const cluster = {
+    listen: `${host}:${await freePort()}`,
+    etcdPeers: `${host}:${await freePort()}`,
+    etcdClient: await freePort(),
+  };
+  // The environment is that of the Debian package's service.
+  const daemon = await startBoxProcess({
+    config: JSON.stringify({ version: 1, cluster, log: { level: "warn" } }),
+    env: { MALLOC_ARENA_MAX: "1" },
+  });
+  try {
+    const ports = {
+      http: Number(new URL(daemon.ready.http).port),
+      ipp: Number(new URL(daemon.ready.ipp).port),
+    };
+    const box = new RemoteBox(ports.http);
+    const { link = "" } = await daemon.client.call("GET /api/v1/setup/notice", {});
+    await box.sendRequest("POST /api/v1/setup", {
+      code: link.split("#code=")[1],
+      login: "ada",
+      name: "Ada",
+      password,
+    });
+    const { peakBytes, keptBytes, cardMs } = await runMorning({ box, ports, host, say: console.error }, () =>
+      readTreeMemory(daemon.pid),
+    );
+    return [
+      figureAtMost("heavy morning: slowest card", Math.max(...cardMs), "ms", 1_000, "at most"),
+      figureAtMost(
+        "heavy morning: memory taken",
+        peakBytes / mebibyte,
+        "MiB",
+        1_024,
+        "at most, with all work side by side",
+      ),
+      figureAtMost(
+        "heavy morning: memory kept",
+        keptBytes / mebibyte,
+        "MiB",
+        maxKeptBytes / mebibyte,
+        "at most",
+      ),
+    ];
+  } catch (error) {
+    console.error(daemon.log());
+    throw error;
+  } finally {
+    await daemon.stop();
+    await removeDirectory(daemon.data);
+  }
+}
