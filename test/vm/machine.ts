@@ -25,6 +25,8 @@ export interface MachineParts {
   /** The USB devices that are plugged in, as QEMU names them. `plug` adds to them, for all later starts. */
   readonly plugged: Set<string>;
   readonly hasTpm: boolean;
+  /** In MiB. */
+  readonly memory?: string | undefined;
 }
 
 const diskBytes = 12 * 2 ** 30;
@@ -176,7 +178,7 @@ export class Machine {
   }
 
   static async start(
-    { folder, devices = [], hasTpm, plugged }: MachineParts,
+    { folder, devices = [], memory = "1024", hasTpm, plugged }: MachineParts,
     ports: { readonly http: number; readonly ipp: number },
   ): Promise<Machine> {
     const options = [
@@ -188,7 +190,7 @@ export class Machine {
       "-smp",
       "2",
       "-m",
-      "1024",
+      memory,
       "-drive",
       `if=pflash,unit=0,format=raw,readonly=on,file=${guest.firmware}`,
       "-drive",

@@ -5,6 +5,7 @@
 // runs single steps on such a folder. `--key stick` and `--key disk` test a computer without a TPM, and say
 // where its disk key is stored. Two steps run only if `--steps` names them: `vlan` waits for a network change
 // to be rolled back, and `rollout` updates the box as a cluster. `--arch arm64` emulates an ARM board.
+// `--memory 1024` gives the machine so many MiB, and runs the heavy morning instead of the usual steps.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
@@ -15,6 +16,7 @@ import { parseArgs } from "node:util";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { parseArchitecture } from "../../image/architectures.ts";
 import { endFailuresWithSentence } from "../../image/build-command.ts";
+import { runMorning } from "../bench/morning/morning.ts";
 import { checkListOf } from "../image/cyclonedx-schema.ts";
 import { RemoteBox } from "./box.ts";
 import { coinAdapter, openCoinLine } from "./coins.ts";
@@ -62,6 +64,7 @@ const { values, positionals } = parseArgs({
     key: { type: "string" },
     keep: { type: "boolean" },
     kept: { type: "string" },
+    memory: { type: "string" },
     steps: { type: "string" },
   },
   allowPositionals: true,
@@ -71,6 +74,7 @@ const wantedKeyPlace = values.key ?? (guest.hasTpm ? undefined : "disk");
 const keyPlace = (["stick", "disk"] as const).find((each) => each === wantedKeyPlace);
 if (keyPlace !== wantedKeyPlace) throw new Error("--key is stick or disk");
 if (!/^\d+$/.test(values.cuts)) throw new Error("--cuts is a whole number");
+if (!/^\d+$/.test(values.memory ?? "0")) throw new Error("--memory is a whole number of MiB");
 const image = prepareHost(positionals[0], { usesBrowser: Boolean(values.guide || values.pictures) });
 rerunInPrivateNetwork();
 serveNames({
@@ -123,7 +127,7 @@ const plugged = new Set(values.kept === undefined ? [] : [keyboardReader, coinAd
 if (image.endsWith("-touch.img")) plugged.add("usb-tablet,bus=xhci.0");
 const start = async (more: readonly string[] = []): Promise<Machine> => {
   const machine = await Machine.start(
-    { folder, devices: [...devices, ...more], plugged, hasTpm: keyPlace === undefined },
+    { folder, devices: [...devices, ...more], plugged, memory: values.memory, hasTpm: keyPlace === undefined },
     ports,
   );
   machines.push(machine);
@@ -173,6 +177,7 @@ const usualSteps: Steps = {
     await setNetwork(on);
     await findNamesWithoutDhcp(on);
   },
+  morning: async (on) => void (await runMorning({ ...on, host: hostAddress })),
   rollout: updateCluster,
   vlan: checkVlanRollback,
 };
@@ -183,12 +188,12 @@ const steps: Steps =
     : { ...usualSteps, disk: (on) => testWithoutTpm(on, keyPlace, Number(values.cuts)) };
 const usualNames =
   values.key === undefined
-    ? Object.keys(steps).filter((name) => name !== "vlan" && name !== "rollout")
+    ? Object.keys(steps).filter((name) => !["vlan", "rollout", "morning"].includes(name))
     : ["first", "claim", "furnish", "disk"];
 
 async function useBox(): Promise<void> {
   if (values.kept !== undefined) await signInToKeptMachine(site);
-  const names = values.steps?.split(",") ?? usualNames;
+  const names = values.steps?.split(",") ?? (values.memory ? ["first", "claim", "morning"] : usualNames);
   for (const name of names) {
     const step = steps[name];
     if (step === undefined) throw new Error(`there is no step ${name}: ${Object.keys(steps).join(", ")}`);
