@@ -85,7 +85,7 @@ test("a visitor who paid at the till and never printed is owed the money until t
   );
   await box.client.call("DELETE /api/v1/users/{login}", { params: { login } });
   await open(`/admin/visitors?q=${code}`);
-  await desk.page.getByRole("link", { name: "Rembourser" }).waitFor();
+  await desk.page.getByRole("link", { name: "Rembourser", exact: true }).waitFor();
   await show(desk, /Vous devez 0,05/, "list");
   await open("/admin/reports/takings");
   await show(desk, /Comptoir · Espèces/, "takings");

@@ -49,7 +49,13 @@ function scoreName(typed: readonly string[], name: string): number {
   return typed.every((word) => stems.some((stem) => stem.startsWith(word))) ? 1 : 0;
 }
 
-const listPersonActs = (may: Reachable["may"]): PersonAct[] =>
+export const listActs = ({ pages, may }: Omit<Reachable, "settings">) =>
+  acts.filter(
+    ({ at, permission }) =>
+      (!permission || may(permission)) && pages.some((page) => page.at === at.split(/[?#]/)[0]),
+  );
+
+export const listPersonActs = (may: Reachable["may"]): PersonAct[] =>
   personActs.filter(({ permissions }) => may("people.see") && permissions.every(may));
 
 export interface PersonQuestion {
@@ -68,7 +74,7 @@ export function findPersonQuestion(
 ): PersonQuestion | undefined {
   const allowed = listPersonActs(may);
   for (const act of allowed) {
-    const question = say(language, "find.whose", { act: say(language, act.name) });
+    const question = say(language, "find.whose", { act: say(language, `find.act.${act.name}`) });
     if (text.startsWith(question)) return { act, who: text.slice(question.length).trim(), isChosen: true };
   }
   const typed = text.split(/\s+/);
@@ -102,6 +108,7 @@ export function findPlaces(text: string, language: Language, reachable: Reachabl
     })
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score)
+    .filter(({ place }, n, all) => all.findIndex((other) => other.place.at === place.at) === n)
     .slice(0, maxPlaces)
     .map(({ place }) => place);
 }
@@ -117,17 +124,15 @@ function listCandidates(
       ...describe(at, say(language, title), say(language, "find.page")),
       words: [otherNames[at], ...menuNames.map((name) => say(language, name))].join(", "),
     })),
-    ...acts
-      .filter(({ at, permission }) => may(permission) && pages.some((page) => page.at === at.split("?")[0]))
-      .map(({ at, name, words }) => ({
-        at,
-        name: say(language, name),
-        more: say(language, "find.act"),
-        words,
-      })),
+    ...listActs({ pages, may }).map(({ at, name, words }) => ({
+      at,
+      name: say(language, `find.act.${name}`),
+      more: say(language, "find.act"),
+      words,
+    })),
     ...listPersonActs(may).map(({ name, opens, words }) => ({
       at: `?${opens}`,
-      name: say(language, name),
+      name: say(language, `find.act.${name}`),
       more: say(language, "find.act"),
       asksWhose: true as const,
       words,

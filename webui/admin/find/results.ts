@@ -83,7 +83,7 @@ function usePersonAct(text: string): SearchResults & { readonly isChosen: boolea
     name,
     more: login,
   }));
-  return { groups: [{ title: say(act.name), found }], isChosen };
+  return { groups: [{ title: say(`find.act.${act.name}`), found }], isChosen };
 }
 
 const headingsQuery = (language: string) =>

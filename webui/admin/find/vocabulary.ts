@@ -1,9 +1,10 @@
 // The French and English words by which people search for pages, settings and actions. The search accepts
 // both languages at once, because people use the terms of their trade whatever the page's language is.
 import type { Key } from "../../../daemon/words/index.ts";
+import type { TabTopic } from "../../../daemon/words/place-kinds.ts";
 import type { Permission } from "../parts/permissions.tsx";
 import { settingGroupUrl, settingUrl } from "../parts/urls.ts";
-import type { ReportName } from "../reports/report-address.ts";
+import { type ReportName, reportUrl } from "../reports/report-address.ts";
 
 /** Other names of pages and settings, by address. Earlier names in a line rank higher. */
 export const otherNames: Readonly<Record<string, string>> = {
@@ -87,12 +88,19 @@ export const reportNames: Readonly<Partial<Record<ReportName, string>>> = {
   operations: "maintenance, consommable, supplies",
 };
 
-export interface Act {
-  readonly name: Extract<Key, `find.act.${string}`>;
+type NameAfter<K> = K extends `find.act.${infer Name}` ? Name : never;
+/** Names an action by the end of its text's key. */
+export type ActName = NameAfter<Key>;
+
+interface Act {
+  readonly name: ActName;
   /** The URL of the page on which the user starts this action. */
   readonly at: string;
-  readonly permission: Permission;
-  readonly words: string;
+  /** What the action needs beyond the right to open its page. */
+  readonly permission?: Permission;
+  readonly words?: string;
+  /** No tab leads to the action where the place hides this topic. */
+  readonly topic?: TabTopic;
 }
 
 const people =
@@ -110,46 +118,75 @@ const adding = (nouns: string): string =>
 
 export const acts: readonly Act[] = [
   {
-    name: "find.act.add-person",
+    name: "add-person",
     at: "/admin/accounts?add=1",
     permission: "people.change",
     words: `${adding(people)}, inscription, enrol`,
   },
   {
-    name: "find.act.import",
-    at: "/admin/accounts",
+    name: "import",
+    at: "/admin/accounts?open=import",
     permission: "people.change",
     words: "importer liste élève, csv, excel, siècle, pronote, import list pupil",
   },
   {
-    name: "find.act.add-printer",
+    name: "add-printer",
     at: "/admin/printers?add=1",
     permission: "printers.change",
     words: adding("imprimante, printer"),
   },
   {
-    name: "find.act.add-group",
+    name: "add-group",
     at: "/admin/groups?add=1",
     permission: "people.change",
     words: adding("groupe, classe, group, class"),
   },
   {
-    name: "find.act.add-terminal",
+    name: "add-terminal",
     at: "/admin/devices?add=terminal",
     permission: "equipment.change",
     words: adding("terminal, lecteur, borne, reader"),
   },
   {
-    name: "find.act.add-vouchers",
+    name: "add-vouchers",
     at: "/admin/vouchers?add=1",
     permission: "local.change",
     words: adding("bon, voucher"),
   },
+  { name: "add-budget", at: "/admin/budgets?add=1", permission: "local.change", topic: "budgets" },
+  { name: "new-year", at: "/admin/school-year", topic: "new-year" },
+  { name: "guest", at: "/admin/visitors/guests", permission: "people.change" },
+  { name: "unlock", at: "/admin/security#locks" },
+  { name: "leavers", at: "/admin/refunds/leavers" },
+  { name: "library", at: settingGroupUrl("library"), topic: "visitors" },
+  { name: "visits", at: settingGroupUrl("guests") },
+  { name: "alerts", at: settingUrl("mail.anomalies") },
+  { name: "meters", at: reportUrl("meters") },
+  { name: "computers", at: "/admin/queues" },
+  { name: "scanning", at: "/admin/scans" },
+  { name: "by-mail", at: settingGroupUrl("mail-to-print") },
+  { name: "keeping", at: settingUrl("spool.holdHours"), permission: "settings.change" },
+  { name: "prices", at: "/admin/prices" },
+  { name: "allowance", at: "/admin/quotas" },
+  { name: "colour", at: "/admin/who-may-what", permission: "local.change" },
+  { name: "rule", at: "/admin/rules" },
+  { name: "coins", at: "/admin/cash-desk", topic: "visitors" },
+  { name: "online", at: "/admin/payments/contracts" },
+  { name: "takings", at: "/admin/reports/takings" },
+  { name: "spending", at: "/admin/reports/departments" },
+  { name: "remaining", at: "/admin/budgets", topic: "budgets" },
+  { name: "export", at: "/admin/closed-months" },
+  { name: "backup", at: "/admin/backup" },
+  { name: "update", at: "/admin/system#update" },
+  { name: "address", at: "/admin/network" },
+  { name: "https", at: "/admin/certificate" },
+  { name: "sign-in", at: "/admin/sign-in" },
+  { name: "audit", at: "/admin/audit/changes" },
 ];
 
 /** An action on one person's record. The search asks whose record it is. */
 export interface PersonAct {
-  readonly name: Extract<Key, `find.act.${string}`>;
+  readonly name: ActName;
   /** The query that opens the action on the record. */
   readonly opens: string;
   readonly permissions: readonly Permission[];
@@ -158,59 +195,71 @@ export interface PersonAct {
 
 export const personActs: readonly PersonAct[] = [
   {
-    name: "find.act.card",
+    name: "card",
     opens: "edit=cards",
     permissions: ["cards.change"],
     words:
       "badge, carte, card, badge perdu, carte perdue, lost card, lost badge, nouveau badge, nouvelle carte, new card, new badge",
   },
   {
-    name: "find.act.password",
+    name: "password",
     opens: "edit=password",
     permissions: ["cards.change", "people.change"],
     words:
       "mot de passe, password, mdp, mot de passe oublié, mot de passe perdu, réinitialiser mot de passe, reset password, forgot password, forgotten password, identifiant oublié",
   },
   {
-    name: "find.act.code",
+    name: "code",
     opens: "edit=code",
     permissions: ["cards.change"],
     words: "code, code oublié, code perdu, forgot code, forgotten code",
   },
   {
-    name: "find.act.pin",
+    name: "pin",
     opens: "edit=pin",
     permissions: ["cards.change"],
     words: "pin, code pin, pin code",
   },
   {
-    name: "find.act.groups",
+    name: "groups",
     opens: "edit=groups",
     permissions: ["people.change"],
     words:
       "changer de classe, changement de classe, changer de groupe, change class, change group, move pupil",
   },
   {
-    name: "find.act.rename",
+    name: "rename",
     opens: "tab=settings&edit=name",
     permissions: ["people.change"],
     words: "renommer, changer de nom, corriger le nom, rename, change name",
   },
   {
-    name: "find.act.limits",
+    name: "limits",
     opens: "tab=limits",
     permissions: [],
     words:
       "pages restantes, ajouter des pages, augmenter le quota, quota épuisé, pages left, more pages, raise quota",
   },
   {
-    name: "find.act.statement",
+    name: "statement",
     opens: "tab=statement",
     permissions: ["money.see"],
     words: "solde, relevé de compte, balance, account statement",
   },
   {
-    name: "find.act.close",
+    name: "refund",
+    opens: "tab=history",
+    permissions: ["money.refund"],
+    words: "rembourser impression, refund print",
+  },
+  { name: "why", opens: "tab=history", permissions: [], words: "impression refusée, refused print" },
+  { name: "top-up", opens: "edit=top-up", permissions: ["money.add"], words: "versement, pay in" },
+  { name: "grant", opens: "edit=grant", permissions: ["money.correct"], words: "cadeau, gift" },
+  { name: "role", opens: "edit=roles", permissions: ["roles.give"], words: "rôle, role" },
+  { name: "delegate", opens: "tab=settings", permissions: ["people.change"], words: "délégation, delegate" },
+  { name: "data", opens: "tab=data", permissions: ["people.change"], words: "anonymiser, anonymise" },
+  {
+    name: "close",
     opens: "edit=close",
     permissions: ["people.change"],
     words: [

@@ -192,6 +192,7 @@ export function UserImportButton() {
   const { say } = useWords();
   return (
     <AsideButton
+      name="import"
       label={say("import.open")}
       leftSection={<IconTableImport size={18} aria-hidden />}
       width={720}

@@ -95,6 +95,8 @@ interface AsideButtonProps extends Pick<ButtonProps, "variant" | "leftSection"> 
   /** The drawer's title, if it differs from the label. */
   readonly title?: string;
   readonly width?: number;
+  /** Lets a link open the drawer, with this name in `?open=`. */
+  readonly name?: string;
   readonly children: ReactNode | ((close: () => void) => ReactNode);
 }
 
@@ -103,16 +105,20 @@ export function AsideButton({
   label,
   title = label,
   width = usualWidth,
+  name,
   children,
   ...button
 }: AsideButtonProps) {
-  const [opened, { open, close }] = useDisclosure(false);
+  const [isPressed, { open, close: release }] = useDisclosure(false);
+  const aside = useAside();
+  const isLinked = name !== undefined && aside.open === name;
+  const close = isLinked ? aside.close : release;
   return (
     <>
       <Button variant="default" onClick={open} {...button}>
         {label}
       </Button>
-      <Aside title={title} opened={opened} close={close} size={width}>
+      <Aside title={title} opened={isPressed || isLinked} close={close} size={width}>
         {typeof children === "function" ? children(close) : children}
       </Aside>
     </>

@@ -59,6 +59,7 @@ export function RolesFact({ user }: { readonly user: UserView }) {
   return (
     <ValueFact
       label={say("roles.title")}
+      editKey="roles"
       value={saved}
       format={format}
       shown={isMe && mayGive ? `${format(saved)}. ${say("admin.account.administers.me")}` : undefined}

@@ -1,8 +1,9 @@
 // Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
 import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
-import { type ReactNode, useState } from "react";
+import type { ReactNode } from "react";
 import { Link, useParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
+import { useAddressParams } from "../../shared/address.ts";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -54,7 +55,10 @@ interface Props {
 
 function Account({ user }: Props) {
   const { say } = useWords();
-  const [creditAct, setCreditAct] = useState<CreditAct>();
+  const { params, put } = useAddressParams();
+  const kind = (["top-up", "grant", "adjustment"] as const).find((each) => each === params.get("edit"));
+  const creditAct = kind && { kind, amount: Number(params.get("amount")) || undefined };
+  const setCreditAct = (act?: CreditAct): void => put({ edit: act?.kind, amount: act?.amount?.toString() });
   const { titleOf } = useUnitNames("department");
   const { department, login, roles } = user;
   return (

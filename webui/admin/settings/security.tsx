@@ -59,7 +59,6 @@ function RoleHolders() {
         ])}
       />
       {total > users.length && <Hint>{say("security.roles.cut", { n: total - users.length })}</Hint>}
-      <Hint>{say("security.roles.hint")}</Hint>
       <ProblemNotice error={error} />
     </Section>
   );

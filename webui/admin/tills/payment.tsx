@@ -13,7 +13,9 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Section } from "../parts/section.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { Section, SectionLink } from "../parts/section.tsx";
+import { accountUrl } from "../parts/urls.ts";
 import { useIsServiceOn } from "../parts/services-on.ts";
 import { VoucherCodeForm } from "../vouchers/voucher-code.tsx";
 import classes from "./desk.module.css";
@@ -175,8 +177,31 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
               </Button>
             ))}
         </Group>
+        <Allowed to="money.refund">
+          <Refunds login={person.login} />
+        </Allowed>
       </Stack>
     </div>
+  );
+}
+
+/** Leads to the refunds that the person has asked for, and to their prints. */
+function Refunds({ login }: { readonly login: string }) {
+  const { say, money } = useWords();
+  const { data } = useApi("GET /api/v1/refund-requests");
+  return (
+    <>
+      {data?.requests
+        .filter((request) => request.login === login && !request.decision)
+        .map(({ reservation, amount }) => (
+          <SectionLink key={reservation} href={`/admin/refunds?open=${encodeURIComponent(reservation)}`}>
+            {say("till.refund.asked", { amount: money(amount) })}
+          </SectionLink>
+        ))}
+      <Allowed to="people.see">
+        <SectionLink href={accountUrl(login)}>{say("till.refund.prints")}</SectionLink>
+      </Allowed>
+    </>
   );
 }
 

@@ -6,8 +6,10 @@ import { Link, Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { formatShare } from "../../../daemon/words/costs.ts";
 import { formatMonth } from "../../../daemon/words/format.ts";
+import { foldForSearch } from "../../../daemon/words/index.ts";
+import { useAction } from "../../shared/actions.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
-import { AddButton } from "../../shared/buttons.tsx";
+import { ActionRow, AddButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -17,7 +19,7 @@ import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, useIsInReach } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
+import { saveUnit, unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { budgetUrl } from "../parts/urls.ts";
 import { ConvertOffer, OpenBudgetButton } from "./budget-opening.tsx";
 import { useSession } from "../../shared/session.tsx";
@@ -163,7 +165,7 @@ function buildColumns(words: Words): Column<BudgetView>[] {
   ];
 }
 
-/** Offers the departments and activities that have no budget yet. */
+/** Offers the departments and activities that have no budget yet. A new name becomes an activity. */
 function OwnerChoice({ budgets }: { readonly budgets: readonly BudgetView[] }) {
   const { say } = useWords();
   const units = {
@@ -171,6 +173,7 @@ function OwnerChoice({ budgets }: { readonly budgets: readonly BudgetView[] }) {
     activity: useQuery(unitsQuery("activity")).data?.units ?? [],
   };
   const [chosen, choose] = useState<string | null>(null);
+  const [typed, setTyped] = useState("");
   const isInReach = useIsInReach();
   const taken = new Set<string>(budgets.map(({ purse }) => purse));
   const groups = (["department", "activity"] as const).map((kind) => ({
@@ -180,17 +183,38 @@ function OwnerChoice({ budgets }: { readonly budgets: readonly BudgetView[] }) {
       .filter(({ value, name }) => name !== "*" && !taken.has(value) && isInReach({ [kind]: name })),
   }));
   const owner = groups.flatMap(({ items }) => items).find(({ value }) => value === chosen);
+  const newName = typed.trim();
+  const isKnown = [...units.department, ...units.activity].some((unit) =>
+    [unit.name, unitTitle(unit)].some((name) => foldForSearch(name) === foldForSearch(newName)),
+  );
+  const create = useAction(
+    () => saveUnit("activity", newName, { version: 0 }),
+    ({ name }) => choose(`activity:${name}`),
+  );
   return (
     <Stack>
       <Select
         label={say("budget.open.for")}
         data={groups}
         value={chosen}
+        description={isInReach({}) && say("budget.open.hint")}
         onChange={choose}
+        onInput={({ currentTarget }) => {
+          choose(null);
+          setTyped(currentTarget.value);
+        }}
+        searchValue={owner?.label ?? typed}
         searchable
         limit={50}
       />
       {owner && <OpenBudgetButton kind={owner.kind} name={owner.name} />}
+      {!chosen &&
+        newName !== "" &&
+        (isKnown || !isInReach({}) ? (
+          <Hint>{say("budget.open.listed")}</Hint>
+        ) : (
+          <ActionRow action={create}>{say("budget.open.new", { name: newName })}</ActionRow>
+        ))}
     </Stack>
   );
 }

@@ -46,6 +46,8 @@ export const cashDesk = {
   "till.way.pay": "Take payment",
   "till.way.voucher": "Use a voucher",
   "till.way.pay-out": "Give money back",
+  "till.refund.prints": "See or refund their prints",
+  "till.refund.asked": "Answer their refund request ({amount})",
   "till.pay-out.act": "Give back {amount}",
   "till.paid-out": "{amount} given back to {name}. Credit now: {balance}. Receipt {receipt}.",
   "till.receipts": "Last receipts",

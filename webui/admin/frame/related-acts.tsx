@@ -1,0 +1,76 @@
+// One quiet line under a tab, with the search's actions that people look for there but that stand elsewhere.
+import { Anchor } from "@mantine/core";
+import { Link, useLocation } from "wouter";
+import { useAddressParams } from "../../shared/address.ts";
+import { lazySection } from "../../shared/lazy-section.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { listActs, listPersonActs } from "../find/places.ts";
+import type { ActName } from "../find/vocabulary.ts";
+import { listNamedPages } from "../pages.tsx";
+import type { MenuTab } from "../parts/console-page.ts";
+import { Aside } from "../parts/drawer.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
+import { useHiddenTabs } from "../parts/tab-topics.ts";
+import { accountUrl } from "../parts/urls.ts";
+import classes from "./navigation.module.css";
+
+const PersonSelect = lazySection(() =>
+  import("../parts/person-select.tsx").then((file) => file.PersonSelect),
+);
+
+const actsOfTab: Partial<Record<MenuTab["key"], readonly ActName[]>> = {
+  "menu.documents": ["refund", "why", "keeping", "by-mail", "scanning"],
+  "menu.by-place": ["alerts", "meters", "computers", "scanning", "coins"],
+  "admin.page.queues": ["rule", "keeping", "by-mail"],
+  "admin.page.everybody": ["unlock", "allowance", "new-year", "leavers", "library"],
+  "admin.page.groups": ["groups", "allowance", "colour", "add-budget", "role"],
+  "menu.arrivals": ["add-person", "import", "guest", "close", "leavers", "library"],
+  "admin.page.visitors": ["visits", "keeping", "prices", "refund"],
+  "menu.group-cards": ["role", "limits", "rule", "delegate", "prices"],
+  "admin.page.cash-desk": ["refund", "grant", "statement", "add-vouchers", "takings", "card"],
+  "menu.prices": ["allowance", "colour", "rule"],
+  "admin.page.budgets": ["allowance", "grant", "spending", "export"],
+  "menu.payments": ["refund", "top-up", "online", "takings"],
+  "admin.page.ledger": ["statement", "grant", "takings", "add-budget"],
+  "menu.costs": ["remaining", "meters", "export", "takings"],
+  "menu.report.takings": ["spending", "meters", "export"],
+  "admin.page.establishment": ["role", "new-year", "prices", "visits"],
+  "menu.services": ["alerts", "keeping", "role"],
+  "admin.page.security": ["role", "password", "sign-in", "data", "audit", "backup"],
+  "menu.advanced": ["backup", "update", "address", "https", "alerts", "keeping"],
+};
+
+export function RelatedActs({ tab }: { readonly tab: MenuTab }) {
+  const { say } = useWords();
+  const [, navigate] = useLocation();
+  const { params, put } = useAddressParams();
+  const may = usePermissions();
+  const hidden = useHiddenTabs();
+  const personActs = listPersonActs(may);
+  const permitted = [
+    ...listActs({ pages: listNamedPages(may), may }).filter(({ topic }) => !topic || !hidden.includes(topic)),
+    ...personActs.map(({ name }) => ({ name, at: `?whose=${name}` })),
+  ];
+  const links = actsOfTab[tab.key]?.flatMap((name) => permitted.filter((act) => act.name === name));
+  const asked = personActs.find(({ name }) => name === params.get("whose"));
+  if (!links?.length) return null;
+  return (
+    <div className={classes.related}>
+      {say("find.also")}
+      {links.map(({ name, at }) => (
+        <Anchor key={name} component={Link} href={at} inherit py={4}>
+          {say(`find.act.${name}`)}
+        </Anchor>
+      ))}
+      <Aside title={asked ? say(`find.act.${asked.name}`) : ""} close={() => put({ whose: "" })}>
+        {asked && (
+          <PersonSelect
+            label={say("find.who")}
+            chosen={undefined}
+            choose={(login) => login && navigate(`${accountUrl(login)}?${asked.opens}`)}
+          />
+        )}
+      </Aside>
+    </div>
+  );
+}
