@@ -18,19 +18,20 @@ import { findFirstJob, listBudgetLines } from "./cost-queries.ts";
 import {
   addReportSums,
   buildGroupingSql,
+  buildJobLinesSql,
+  buildSumColumnsSql,
   hasNonZeroSum,
   isBetweenChargeAndJob,
   isReportFiltered,
-  iterateJobLines,
+  type LinesSql,
   listTransactionLines,
   readLastSeq,
   type RowRange,
   sumColumnsSql,
+  type SumFields,
   sumFields,
   sumJobs,
   sumJobsWithoutReport,
-  toReportLine,
-  toReportSums,
   toRowRange,
   withFacts,
 } from "./report-queries.ts";
@@ -50,20 +51,20 @@ import {
   startOfMonth,
 } from "./report-spans.ts";
 import type { LedgerTables } from "./charge-sums.ts";
-
-const addToSumsSql = `ON CONFLICT (key, span, value, department)
-  DO UPDATE SET ${sumFields.map((field) => `${field} = ${field} + excluded.${field}`).join(", ")}`;
-const totalSavedSql = "(savedNotReleased + savedBlack + savedTwoSided + savedCheaper)";
+import { buildAddToSumsSql, RankedLines, SummedLines } from "./report-lines.ts";
 
 /** Increase this when the way of summing changes, so that existing caches are rebuilt. */
-const countingVersion = 3;
+const countingVersion = 4;
 
 /** Ledger rows summed per transaction: a few seconds on a small box. */
 const rowsPerTransaction = 250_000;
 
 export class ReportSumsFile {
   readonly #books: LedgerTables;
-  /** The report whose lines are currently in the temporary table `found`. */
+  /** Holds sums that are read at once. */
+  readonly #part: SummedLines;
+  readonly #found: RankedLines;
+  /** The report whose lines are currently in `#found`. */
   #report: ({ readonly id: string } & Pick<ReportResult, "total" | "unknown">) | undefined;
 
   /** Pass "" as `file` for an in-memory cache. */
@@ -84,10 +85,10 @@ export class ReportSumsFile {
         key TEXT NOT NULL, span INTEGER NOT NULL, value TEXT NOT NULL, department TEXT NOT NULL, ${sumFields.map((field) => `${field} INTEGER NOT NULL`).join(", ")},
         PRIMARY KEY (key, span, value, department)
       ) WITHOUT ROWID;
+      CREATE TABLE IF NOT EXISTS used_field (name TEXT PRIMARY KEY) WITHOUT ROWID;
       CREATE TABLE IF NOT EXISTS counted (one INTEGER PRIMARY KEY CHECK (one = 1), seq INTEGER NOT NULL, hash BLOB);`);
-    const columns = sumFields.map((field) => `${field} INTEGER`).join(", ");
-    database.exec(`CREATE TEMP TABLE part (key TEXT, ${columns});
-      CREATE TEMP TABLE found (place INTEGER PRIMARY KEY, key TEXT, isShown INTEGER, ${columns})`);
+    this.#part = new SummedLines(database, "part");
+    this.#found = new RankedLines(database, "found");
     database.prepare("ATTACH ? AS ledger").run(ledger);
     this.#books = { database, guard: (operation) => operation() };
   }
@@ -141,17 +142,22 @@ export class ReportSumsFile {
       };
     }
     const { total, unknown: notKnown } = this.#report;
-    return { ...this.#readPage(maxLines, skip, keys), total, unknown: notKnown, upTo };
+    const page =
+      maxLines === undefined ? { lines: this.#found.list(keys) } : this.#found.readPage(skip, maxLines);
+    return { ...page, total, unknown: notKnown, upTo };
   }
 
   transactions(query: TransactionsQuery): ReportResult {
     const last = this.catchUp();
     const upTo = Math.min(last, query.upTo ?? last);
     const useCache = upTo === last && query.users === undefined && query.department === undefined;
-    this.#fillPart(useCache ? selectAll("transaction") : undefined, toRowRange({ ...query, upTo }), (edge) =>
-      listTransactionLines(this.#books, query, edge),
+    this.#fill(
+      this.#part,
+      useCache ? selectAll("transaction") : undefined,
+      toRowRange({ ...query, upTo }),
+      (edge) => listTransactionLines(this.#books, query, edge),
     );
-    const lines = this.#readPartLines();
+    const lines = this.#part.list();
     return { lines, total: addReportSums(lines), unknown: noSums, upTo };
   }
 
@@ -171,109 +177,66 @@ export class ReportSumsFile {
 
   budgetSpending(period: Pick<SumsQuery, "from" | "to">): ReportLine[] {
     const range = toRowRange({ ...period, upTo: this.catchUp() });
-    this.#fillPart(selectAll("budget"), range, (edge) => listBudgetLines(this.#books, edge));
-    return this.#readPartLines();
+    this.#fill(this.#part, selectAll("budget"), range, (edge) => listBudgetLines(this.#books, edge));
+    return this.#part.list();
   }
 
-  #readPartLines = (): ReportLine[] =>
-    this.#books.database
-      .prepare(`SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key ORDER BY key`)
-      .all()
-      .map(toReportLine)
-      .filter(hasNonZeroSum);
-
-  /** Writes the report's lines to the table `found`. With `useCache`, it uses cached sums where it can. */
+  /** Writes the report's lines to `#found`. With `useCache`, it uses cached sums where it can. */
   #computeLines(query: SumsQuery, useCache: boolean): Pick<ReportResult, "total" | "unknown"> {
-    const { database } = this.#books;
     const range = toRowRange(query);
-    this.#fillPart(useCache ? selectCachedSums(query, query.by) : undefined, range, (edge) =>
-      iterateJobLines(this.#books, query, edge),
-    );
-    const columns = sumFields.join(", ");
-    database.exec(`DELETE FROM temp.found;
-      INSERT INTO temp.found (key, isShown, ${columns})
-      SELECT key, mono + color > 0 OR scans > 0 OR charged <> 0 OR budgets <> 0 OR unpaid <> 0 OR establishment <> 0 OR unprinted > 0 OR ${totalSavedSql} > 0 AS isShown, ${columns}
-      FROM (SELECT key, ${sumColumnsSql} FROM temp.part GROUP BY key) WHERE ${sumFields.map((field) => `${field} <> 0`).join(" OR ")}
-      ORDER BY isShown DESC, ${query.order === "cost" ? "charged + unpaid + establishment DESC," : ""} mono + color DESC, ${totalSavedSql} DESC, key`);
+    const selection = useCache ? selectCachedSums(query, query.by) : undefined;
+    const fields = selection ? this.#listUsedFields() : sumFields;
+    this.#fill(this.#found, selection, range, (edge) => buildJobLinesSql(query, edge, fields), fields);
+    const sumOfLines = this.#found.rank(query.order);
     // In a report by group, a user in two groups counts in both, so adding up the groups would count that
     // user's jobs twice. The total therefore needs its own query. Other reports count each job once.
-    const total = query.by === "group" ? this.#sumTotal(query, range, useCache) : this.#sum();
+    const total = query.by === "group" ? this.#sumTotal(query, range, useCache) : sumOfLines;
     return { total, unknown: this.#sumUnknown(query, range, useCache) };
   }
 
   #sumTotal(query: Omit<PeriodsQuery, "periods">, range: RowRange, useCache: boolean): ReportSums {
-    this.#fillPart(useCache ? selectCachedSums(query) : undefined, range, (edge) => [
+    this.#fill(this.#part, useCache ? selectCachedSums(query) : undefined, range, (edge) => [
       { key: "", ...sumJobs(this.#books, query, edge) },
     ]);
-    return this.#sum();
+    return this.#part.sum();
   }
 
   #sumUnknown(query: Omit<PeriodsQuery, "periods">, range: RowRange, useCache: boolean): ReportSums {
     if (isReportFiltered(query) || !this.#hasUnknown()) return noSums;
-    this.#fillPart(useCache ? selectAll("unknown") : undefined, range, (edge) => [
+    this.#fill(this.#part, useCache ? selectAll("unknown") : undefined, range, (edge) => [
       { key: "", ...sumJobsWithoutReport(this.#books, edge) },
     ]);
-    return this.#sum();
-  }
-
-  #sum = (): ReportSums =>
-    toReportSums(this.#books.database.prepare(`SELECT ${sumColumnsSql} FROM temp.part`).get());
-
-  #readPage(
-    maxLines: number | undefined,
-    skip: number,
-    keys?: readonly string[],
-  ): Pick<ReportResult, "lines" | "others"> {
-    const { database } = this.#books;
-    const lines: ReportLine[] = [];
-    const [where, parameters] =
-      maxLines === undefined
-        ? keys
-          ? ["WHERE key IN (SELECT value FROM json_each(?)) ORDER BY key", [JSON.stringify(keys)]]
-          : ["ORDER BY key", []]
-        : ["WHERE place > ? AND place <= ? AND isShown ORDER BY place", [skip, skip + maxLines]];
-    for (const row of database
-      .prepare(`SELECT key, ${sumFields.join(", ")} FROM temp.found ${where}`)
-      .iterate(...parameters))
-      lines.push(toReportLine(row));
-    if (maxLines === undefined) return { lines };
-    const remainder = database
-      .prepare(`SELECT count(*) AS n, ${sumColumnsSql} FROM temp.found WHERE place > ? AND isShown`)
-      .get(skip + maxLines);
-    const n = Number(remainder?.["n"]);
-    return { lines, ...(n > 0 ? { others: { n, sums: toReportSums(remainder) } } : {}) };
+    return this.#part.sum();
   }
 
   /**
-   * Fills the table `part` with the sums of a period. Starts from the cached sums, then adds or subtracts
+   * Fills a table with the sums of a period. Starts from the cached sums, then adds or subtracts
    * single ledger rows to match the period's exact start and end. With daily sums, that reads only the hours
    * between local midnight and midnight UTC; with monthly sums, at most half a month at each end. Without
    * `selection`, the cache is not used.
    */
-  #fillPart(
+  #fill(
+    table: SummedLines,
     selection: CacheSelection | undefined,
     { from, to, ...rows }: RowRange,
-    read: (edge: RowRange) => Iterable<ReportLine>,
+    read: (edge: RowRange) => readonly ReportLine[] | LinesSql,
+    fields = sumFields,
   ): void {
-    const { database } = this.#books;
-    database.exec("DELETE FROM temp.part");
-    const insert = database.prepare(
-      `INSERT INTO temp.part VALUES (?, ${sumFields.map(() => "?").join(", ")})`,
-    );
-    const add = (edge: Pick<RowRange, "from" | "to">, sign: 1 | -1): void => {
-      for (const line of read({ ...edge, ...rows }))
-        insert.run(line.key, ...sumFields.map((field) => sign * line[field]));
-    };
+    table.clear();
+    const add = (edge: Pick<RowRange, "from" | "to">, sign: 1 | -1): void =>
+      table.add(read({ ...edge, ...rows }), sign);
     if (selection === undefined) return add({ from, to }, 1);
     const { key, line, conditions, parameters } = selection;
     const cover = dailyKeys.has(key) ? coverWithDays : coverWithMonths;
     const { spans, begins, ends } = cover(from, to, this.#isPastEnd(to));
     if (!(begins < ends)) return add({ from, to }, 1);
-    const whole = database.prepare(
-      `INSERT INTO temp.part SELECT ${line}, ${sumFields.join(", ")} FROM span_sum
-       WHERE ${["key = ?", "span >= ?", "span < ?", ...conditions].join(" AND ")}`,
-    );
-    for (const [begin, after] of spans) whole.run(key, begin, after, ...parameters);
+    table.add({
+      sql: `SELECT ${line} AS key, ${buildSumColumnsSql(fields)}
+        FROM (SELECT value ->> 0 AS first, value ->> 1 AS next FROM json_each(?)) CROSS JOIN span_sum
+        WHERE ${["span_sum.key = ?", "span >= first", "span < next", ...conditions].join(" AND ")} GROUP BY 1`,
+      fields,
+      positional: [JSON.stringify(spans), key, ...parameters],
+    });
     if (from < begins) add({ from, to: begins }, 1);
     if (from > begins) add({ from: begins, to: from }, -1);
     if (to > ends) add({ from: ends, to }, 1);
@@ -294,7 +257,7 @@ export class ReportSumsFile {
       .prepare("SELECT min(at) AS first, max(at) AS last FROM row WHERE seq > ? AND seq <= ?")
       .get(after, upTo);
     const insert = this.#books.database.prepare(
-      `INSERT INTO span_sum VALUES (?, ?, ?, '', ${sumFields.map(() => "?").join(", ")}) ${addToSumsSql}`,
+      `INSERT INTO span_sum VALUES (?, ?, ?, '', ${sumFields.map(() => "?").join(", ")}) ${buildAddToSumsSql()}`,
     );
     for (let month = monthOf(Number(found?.["first"])); month <= monthOf(Number(found?.["last"])); month++) {
       const range = { from: startOfMonth(month), to: startOfMonth(month + 1), after, upTo };
@@ -313,16 +276,33 @@ export class ReportSumsFile {
     }
   }
 
+  /**
+   * Lists `jobs`, and the sums to which any job, charge or refund has added. A report's time grows with its
+   * number of sums, and few sites have all of scans, budgets, debts and each kind of saving.
+   */
+  #listUsedFields(): SumFields {
+    const used = this.#books.database.prepare("SELECT name FROM used_field").all();
+    return sumFields.filter((field) => field === "jobs" || used.some(({ name }) => name === field));
+  }
+
+  #noteUsedFields(): void {
+    for (const field of sumFields)
+      this.#books.database.exec(
+        `INSERT OR IGNORE INTO used_field SELECT '${field}' FROM facts WHERE ${field} <> 0 LIMIT 1`,
+      );
+  }
+
   /** Adds the table `facts`, which holds rows of one month, to the sums of each job attribute. */
   #countFacts(month: number): void {
+    this.#noteUsedFields();
     for (const by of reportKeys) {
-      const [column, table] = buildGroupingSql(by);
+      const [column, join] = buildGroupingSql(by);
       const day = dailyKeys.has(by) ? `${firstDay} + CAST(at / ${dayMs} AS INTEGER)` : "NULL";
       const addSpan = (span: number | "day"): string =>
         `INSERT INTO span_sum SELECT '${by}', ${span}, line, unit, ${sumColumnsSql} FROM temp.grouped
-         WHERE true GROUP BY ${span === "day" ? "day, " : ""}line, unit ${addToSumsSql};`;
+         WHERE true GROUP BY ${span === "day" ? "day, " : ""}line, unit ${buildAddToSumsSql()};`;
       this.#books.database.exec(`CREATE TEMP TABLE grouped AS
-          SELECT ${day} AS day, ${column} AS line, coalesce(department, '') AS unit, ${sumColumnsSql} FROM ${table} GROUP BY 1, 2, 3;
+          SELECT ${day} AS day, ${column} AS line, coalesce(department, '') AS unit, ${sumColumnsSql} FROM facts ${join} GROUP BY 1, 2, 3;
         ${addSpan(month)} ${addSpan(quarterOf(month))} ${dailyKeys.has(by) ? addSpan("day") : ""}
         DROP TABLE temp.grouped`);
     }

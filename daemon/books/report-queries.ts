@@ -1,5 +1,6 @@
 // Sums the ledger for reports: jobs by department, user, printer, activity, group, format or source, and
 // money transactions by kind.
+import type { SQLInputValue } from "node:sqlite";
 import { defined } from "../domain/defined.ts";
 import { type PrinterName, revenueAccount, suspenseAccount } from "../domain/ids.ts";
 import {
@@ -23,8 +24,11 @@ import { buildLineSumSql, type LedgerTables, paidSql, printsWithoutJobSql } from
 
 type ReportFilter = Pick<SumsQuery, "only" | "users" | "departments">;
 
-export const sumFields = Object.keys(noSums) as readonly (keyof ReportSums)[];
-export const sumColumnsSql = sumFields.map((field) => `coalesce(sum(${field}), 0) AS ${field}`).join(", ");
+export type SumFields = readonly (keyof ReportSums)[];
+export const sumFields = Object.keys(noSums) as SumFields;
+export const buildSumColumnsSql = (fields: SumFields): string =>
+  fields.map((field) => `coalesce(sum(${field}), 0) AS ${field}`).join(", ");
+export const sumColumnsSql = buildSumColumnsSql(sumFields);
 
 const buildA4SidesSql = (place: number): string => `coalesce(json_extract(sizes, '$.a4[${place}]'), 0)`;
 /**
@@ -122,9 +126,9 @@ const printWithoutJobSumsSql = buildSumsSql({
 /**
  * Builds the SQL table `facts`, which holds the period's jobs, its refunds, its separate charges, and the prints
  * that ended no job. A refund counts on the date of the refund, under the department and activity of the
- * original charge.
+ * original charge. It is a subquery, because in a WITH clause SQLite would also compute the unused columns.
  */
-const buildFactsSql = (by: IndexColumn): string => `WITH facts AS (
+const buildFactsSql = (by: IndexColumn): string => `(
   SELECT at, user, printer, department, activity, format, source, groups, ${jobSumsSql}
   FROM job_report WHERE ${buildRangeSql("job_report", by)}
   UNION ALL
@@ -142,7 +146,7 @@ const buildFactsSql = (by: IndexColumn): string => `WITH facts AS (
   UNION ALL
   SELECT row.at, ${chargeKeysSql}, ${printWithoutJobSumsSql}
   FROM ${printsWithoutJobSql} AS row ${joinChargeSql} WHERE ${buildRangeSql("row", by)}
-)`;
+) AS facts`;
 
 /** A job's row follows its charge within this many rows. */
 const maxRowsToJob = 50;
@@ -178,42 +182,51 @@ export const toRowRange = ({ from, to, upTo = Number.MAX_SAFE_INTEGER }: Transac
  */
 export function withFacts(books: LedgerTables, range: RowRange, operation: () => void): void {
   books.database
-    .prepare(`CREATE TEMP TABLE facts AS ${buildFactsSql("seq")} SELECT * FROM facts`)
+    .prepare(`CREATE TEMP TABLE facts AS SELECT * FROM ${buildFactsSql("seq")}`)
     .run({ ...range });
   operation();
   books.database.exec("DROP TABLE temp.facts");
 }
 
-/** Returns the SQL for the key of a report's lines, and the table from which they are summed. */
-export const buildGroupingSql = (by: SumsQuery["by"]): readonly [column: string, table: string] =>
+/** Returns the SQL for the key of a report's lines, and what has to be joined to `facts` for it. */
+export const buildGroupingSql = (by: SumsQuery["by"]): readonly [column: string, join: string] =>
   by === "group"
-    ? ["coalesce(each.value, '')", "facts LEFT JOIN json_each(groups) AS each"]
-    : [`coalesce(${by}, '')`, "facts"];
+    ? ["coalesce(each.value, '')", "LEFT JOIN json_each(groups) AS each"]
+    : [`coalesce(${by}, '')`, ""];
 
-/** Yields a report's lines one by one, because those of 50,000 users would exhaust the thread's memory. */
-export function* iterateJobLines(
-  books: LedgerTables,
+/** A statement that selects a `key` and its sums, and the values of its parameters. */
+export interface LinesSql {
+  readonly sql: string;
+  /** The sums that it selects. The others are zero. */
+  readonly fields: SumFields;
+  readonly named?: Readonly<Record<string, SQLInputValue>>;
+  readonly positional?: readonly SQLInputValue[];
+}
+
+/** Builds the statement that sums a report's lines from the ledger's rows. */
+export function buildJobLinesSql(
   query: ReportFilter & Pick<SumsQuery, "by">,
   range: RowRange,
-): Generator<ReportLine> {
+  fields = sumFields,
+): LinesSql {
   const { where, given: parameters } = buildFilter(query);
-  const [column, table] = buildGroupingSql(query.by);
-  const lines = books.database
-    .prepare(
-      `${buildFactsSql("at")} SELECT ${column} AS key, ${sumColumnsSql} FROM ${table} ${where} GROUP BY 1 ORDER BY 1`,
-    )
-    .iterate({ ...range, ...parameters });
-  for (const line of lines) {
-    const found = toReportLine(line);
-    if (hasNonZeroSum(found)) yield found;
-  }
+  const [column, join] = buildGroupingSql(query.by);
+  return {
+    sql: `SELECT ${column} AS key, ${buildSumColumnsSql(fields)} FROM ${buildFactsSql("at")} ${join} ${where} GROUP BY 1 ORDER BY 1`,
+    fields,
+    named: { ...range, ...parameters },
+  };
 }
 
 /** Converts a SQLite result row to a report line. */
-export const toReportLine = (row: Record<string, unknown>): ReportLine => ({
-  key: String(row["key"]),
-  ...toReportSums(row),
-});
+export const toReportLine = (row: Record<string, unknown>): ReportLine =>
+  copySums(row, { key: String(row["key"]), ...noSums });
+
+function copySums<T extends ReportSums>(row: Record<string, unknown> | undefined, target: T): T {
+  const sums: Record<keyof ReportSums, number> = target;
+  for (const field of sumFields) sums[field] = Number(row?.[field] ?? 0);
+  return target;
+}
 
 /** Sums all matching jobs, counting each job once even if its user is in several groups. */
 export function sumJobs(
@@ -225,7 +238,7 @@ export function sumJobs(
   const { where, given: parameters } = buildFilter(query);
   return toReportSums(
     books.database
-      .prepare(`${buildFactsSql(by)} SELECT ${sumColumnsSql} FROM facts ${where}`)
+      .prepare(`SELECT ${sumColumnsSql} FROM ${buildFactsSql(by)} ${where}`)
       .get({ ...range, ...parameters }),
   );
 }
@@ -276,8 +289,10 @@ export const isReportFiltered = ({ only = {}, users }: ReportFilter): boolean =>
 export const computeReport = (books: BooksFile, query: SumsQuery): ReportResult =>
   books.guard(() => {
     const range = toRowRange(query);
+    const { sql, named = {} } = buildJobLinesSql(query, range);
+    const lines = Array.from(books.database.prepare(sql).iterate(named), toReportLine);
     return {
-      ...paginateLines([...iterateJobLines(books, query, range)], query),
+      ...paginateLines(lines.filter(hasNonZeroSum), query),
       total: sumJobs(books, query, range),
       unknown: isReportFiltered(query) ? noSums : sumJobsWithoutReport(books, range),
       upTo: Math.min(range.upTo, readLastSeq(books)),
@@ -309,7 +324,7 @@ export const readLastSeq = (books: LedgerTables): number =>
 
 /** Extracts the sums from a SQLite result row; missing columns count as 0. */
 export const toReportSums = (row: Record<string, unknown> | undefined): ReportSums =>
-  Object.fromEntries(sumFields.map((field) => [field, Number(row?.[field] ?? 0)])) as unknown as ReportSums;
+  copySums(row, { ...noSums });
 
 /** Sums the jobs that have no report data, and all charges and refunds that `facts` does not hold. */
 export function sumJobsWithoutReport(

@@ -196,3 +196,14 @@ test("a charge is cached once if the copy of a ledger paused between it and its 
     assert.deepEqual(kept.report(year), computeReport(books, year));
   }
 });
+
+test("a cached report has a budget's first charge, also on the pages that an export reads in turn", async (t) => {
+  const { kept, books, add } = await createLedger(t, 15);
+  const year = { by: "user", from: startTime, to: startTime + 500 * dayMs, maxLines: 4 } as const;
+  add(2);
+  assert.equal(kept.report(year).total.budgets, 0);
+  add(60);
+  assert.ok(kept.report(year).total.budgets > 0);
+  for (const skip of [0, 4, 8, 0, 20, 24, 28, 32])
+    assert.deepEqual(kept.report({ ...year, skip }), computeReport(books, { ...year, skip }));
+});
