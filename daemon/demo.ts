@@ -115,12 +115,13 @@ async function runSchoolDemo(password: string, onNetwork: boolean): Promise<Demo
   const sinks = servers.adopt(await startSinks(join(data, "mail")), (started) => started.close());
   const ftpPort = await findFreePort();
   await box.start(
-    `${settingsOf(school)}mail: { server: 127.0.0.1, port: ${sinks.mailPort}, encryption: none, sender: impressions@lycee.example, anomalies: [intendance@lycee.example] }
+    `${settingsOf(school)}mail: { server: 127.0.0.1, port: ${sinks.mailPort}, encryption: none, sender: impressions@lycee.example }
 scans: { ftp: "127.0.0.1:${ftpPort}", ftpDataPort: 0 }
 listen: { ldaps: "127.0.0.1:0" }
 `,
     onNetwork ? "0.0.0.0" : "127.0.0.1",
   );
+  await box.call("PATCH /settings", { values: { "mail.anomalies": "[intendance@lycee.example]" } });
   await box.call("PUT /establishment", {
     name: "Lycée des Trois-Rives",
     subtitle: "Lycée général",

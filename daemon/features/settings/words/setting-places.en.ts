@@ -101,7 +101,7 @@ export const settingPlaces = {
   "find.act.backup": "Back up or restore",
   "find.act.update": "Update Quoin",
   "find.act.address": "Change the IP address",
-  "find.act.https": "Set up HTTPS",
+  "find.act.https": "Encrypt the pages",
   "find.act.sign-in": "Set up SSO or a second factor",
   "find.act.audit": "Trace a change",
   "find.act.refund": "Refund a print",

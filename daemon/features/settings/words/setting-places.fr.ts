@@ -104,7 +104,7 @@ export const settingPlaces: Translation<typeof english> = {
   "find.act.backup": "Sauvegarder ou restaurer",
   "find.act.update": "Mettre Quoin à jour",
   "find.act.address": "Changer l'adresse IP",
-  "find.act.https": "Régler HTTPS",
+  "find.act.https": "Chiffrer les pages",
   "find.act.sign-in": "Régler l'authentification (SSO, second facteur)",
   "find.act.audit": "Retrouver une modification",
   "find.act.refund": "Rembourser une impression",
