@@ -41,7 +41,12 @@ mv "$new"/boot/vmlinuz-* "$new/boot/vmlinuz"
 mv "$new"/boot/initrd.img-* "$new/boot/initrd.img"
 rm -f "$new"/boot/System.map-* "$new"/boot/config-* "$new"/vmlinuz* "$new"/initrd.img*
 # A board's firmware brings its own device tree, but that of a Raspberry Pi reads one from the boot partition (loader.ts).
-find "$new"/usr/lib -name 'bcm2711-rpi-4*.dtb' -exec cp {} "$new/boot/" \;
+for each in "$new"/usr/lib/linux-image-*/broadcom/bcm2711-rpi-4*.dtb; do
+  [ -e "$each" ] || continue
+  # Otherwise any key stops U-Boot at its prompt, and so would a card on a reader.
+  fdtput --auto-path --type i -- "$each" /config bootdelay -2
+  cp "$each" "$new/boot/"
+done
 rm -rf "$new"/usr/lib/linux-image-*
 
 # Drivers for what no box has: virtual machines of its own, sound, radio, television, graphics cards, file systems of networks and of raw
