@@ -7,6 +7,7 @@ import { en } from "../daemon/words/en.ts";
 import { catalogueOf } from "../daemon/words/catalogues.ts";
 import { languageFileTags } from "../daemon/words/language-files.ts";
 import { allLanguages, type Language, languages } from "../daemon/words/languages.ts";
+import { languageNames } from "./shared/language-names.ts";
 
 const allKeys = Object.keys(en);
 
@@ -22,6 +23,8 @@ export function catalogueParts(app: string): Plugin {
     load(id) {
       if (id.endsWith("/words/language-files.ts"))
         return `export const languageFileTags = ${JSON.stringify(languageFileTags)};`;
+      if (id.endsWith("/shared/language-names.ts"))
+        return `export const languageNames = ${JSON.stringify(languageNames)};`;
       if (id.endsWith("/shared/catalogue-loaders.ts"))
         return `export const catalogueLoaders = { ${(app === "admin" ? languages : allLanguages).map(writeLoaders).join()} };`;
       const [, part, language] = /^words:(first|rest)\/(\w+)$/.exec(id) ?? [];

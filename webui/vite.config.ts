@@ -4,10 +4,12 @@ import react from "@vitejs/plugin-react";
 import type { InlineConfig } from "vite";
 import { bundledPackagesPlugin } from "./bundled-packages.ts";
 import { catalogueParts } from "./catalogue-parts.ts";
+import { loadHintsPlugin } from "./load-hints.ts";
 import { routeFactsPlugin } from "./route-facts.ts";
 import { weightsPlugin } from "./weights.ts";
 
 const webRoot = import.meta.dirname;
+const base = "/pages/";
 
 /** One HTML entry per app, plus the template of the manual's pages. */
 export const pages = [
@@ -34,12 +36,13 @@ export const buildConfigOf = (page: (typeof pages)[number]): InlineConfig => ({
   configFile: false,
   logLevel: "warn",
   root: webRoot,
-  base: "/pages/",
+  base,
   publicDir: join(webRoot, "shared/public"),
   plugins: [
     catalogueParts(dirname(page)),
     routeFactsPlugin(dirname(page)),
     react(),
+    loadHintsPlugin(base),
     weightsPlugin(),
     bundledPackagesPlugin(page),
   ],

@@ -52,5 +52,5 @@ void renderApp(
       </SetupGate>
     </Route>
   </Switch>,
-  [setupQuery, sessionQuery],
+  (client) => Promise.all([client.prefetchQuery(setupQuery), client.prefetchQuery(sessionQuery)]),
 );

@@ -1,6 +1,7 @@
 // Root of the kiosk, the touch screen beside a printer. It renders its terminal's current screen and sends
 // key presses to the box.
 import { IconCloudOff } from "@tabler/icons-react";
+import { useQuery } from "@tanstack/react-query";
 import { useEffect, useMemo, useRef, useState } from "react";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { CurrencyContext, PrinterTitlesContext, TimeZoneContext, useWords } from "../shared/words.tsx";
@@ -12,7 +13,7 @@ import { useHelp } from "./help.tsx";
 import { createPress, HasKeypadContext, PressProvider, useKeyboard } from "./keys.ts";
 import css from "./kiosk.module.css";
 import { useLiveScreen } from "./live.ts";
-import { isUnbound, useBinding } from "./pairing.ts";
+import { bindingQuery, isUnbound } from "./pairing.ts";
 import { TerminalPrintersProvider } from "./printers.tsx";
 import { CurrentScreen } from "./screen.tsx";
 import { type KioskScreen, type KioskView, stageOf } from "./screens.ts";
@@ -22,7 +23,7 @@ const HelpPanel = lazyComponent(() => import("./help-panel.tsx").then((file) => 
 
 export function Kiosk() {
   const { say } = useWords();
-  const { data, error } = useBinding();
+  const { data, error } = useQuery(bindingQuery);
   if (isUnbound(error))
     return <ConnectionNotice title={say("kiosk.unbound")} hint={say("kiosk.unbound.hint")} />;
   if (data) return <PairedKiosk view={data} />;
@@ -32,7 +33,7 @@ export function Kiosk() {
 
 function PairedKiosk({ view }: { readonly view: KioskView }) {
   const { say } = useWords();
-  const { screen, printers = view.printers, cards, lost } = useLiveScreen(true);
+  const { screen, printers = view.printers, cards, lost } = useLiveScreen();
   const cardsRef = useRef(cards);
   cardsRef.current = cards;
   const press = useMemo(() => createPress(() => cardsRef.current), []);

@@ -1,6 +1,6 @@
 // Streams the terminal's screen from the box, one JSON line per change, and reconnects when the connection
 // breaks.
-import { useEffect, useState } from "react";
+import { useEffect, useSyncExternalStore } from "react";
 import { apiHeaders, apiUrl } from "../shared/api.ts";
 import type { KioskScreen, KioskView } from "./screens.ts";
 
@@ -22,15 +22,42 @@ export interface LiveScreen {
 
 type LiveData = Required<Pick<LiveScreen, "screen" | "printers" | "cards">>;
 
-/** Follows the terminal's screen while `bound` is true. */
-export function useLiveScreen(bound: boolean): LiveScreen {
-  const [live, setLive] = useState<LiveScreen>({ lost: false });
-  useEffect(() => {
-    if (!bound) return;
-    const controller = new AbortController();
-    void followWithReconnect(controller.signal, setLive);
-    return () => controller.abort();
-  }, [bound]);
+/** The stream is kept outside React, so that it can start before the page is first drawn. */
+let stream: AbortController | undefined;
+let latest: LiveScreen = { lost: false };
+const changes = new EventTarget();
+
+function setLive(live: LiveScreen): void {
+  latest = live;
+  changes.dispatchEvent(new Event("change"));
+}
+
+function startStream(): void {
+  if (stream) return;
+  stream = new AbortController();
+  void followWithReconnect(stream.signal);
+}
+
+/** Starts the stream, and resolves when its first screen has arrived or it has failed. */
+export function waitForFirstScreen(): Promise<unknown> {
+  startStream();
+  return new Promise((resolve) => changes.addEventListener("change", resolve, { once: true }));
+}
+
+function subscribe(listener: () => void): () => void {
+  startStream();
+  changes.addEventListener("change", listener);
+  return () => {
+    changes.removeEventListener("change", listener);
+    stream?.abort();
+    stream = undefined;
+    latest = { lost: false };
+  };
+}
+
+/** Follows the terminal's screen. One component uses it, and the stream ends with that component. */
+export function useLiveScreen(): LiveScreen {
+  const live = useSyncExternalStore(subscribe, () => latest);
   const { lost } = live;
   useEffect(() => {
     if (!lost) return;
@@ -40,19 +67,16 @@ export function useLiveScreen(bound: boolean): LiveScreen {
   return live;
 }
 
-async function followWithReconnect(
-  signal: AbortSignal,
-  update: (change: (previous: LiveScreen) => LiveScreen) => void,
-): Promise<void> {
+async function followWithReconnect(signal: AbortSignal): Promise<void> {
   let failures = 0;
   while (!signal.aborted) {
     const onLine = (line: LiveData): void => {
       failures = 0;
-      update(() => ({ ...line, lost: false }));
+      setLive({ ...line, lost: false });
     };
     await followOnce(signal, onLine).catch(() => undefined);
     if (signal.aborted) return;
-    update((previous) => ({ ...previous, lost: true }));
+    setLive({ ...latest, lost: true });
     await pause(backoffMs[Math.min(failures, backoffMs.length - 1)] as number);
     failures += 1;
   }

@@ -2,5 +2,7 @@
 import { renderApp } from "../shared/root.tsx";
 import "./tokens.css";
 import { Kiosk } from "./kiosk.tsx";
+import { waitForFirstScreen } from "./live.ts";
+import { bindingQuery } from "./pairing.ts";
 
-void renderApp("kiosk", <Kiosk />);
+void renderApp("kiosk", <Kiosk />, (client) => client.fetchQuery(bindingQuery).then(waitForFirstScreen));

@@ -1,6 +1,6 @@
 // Pairs this screen with its terminal: once with the token in the URL, and afterwards with an HttpOnly
 // cookie.
-import { type UseQueryResult, useQuery } from "@tanstack/react-query";
+import { queryOptions } from "@tanstack/react-query";
 import { callApi, Problem, setCsrfToken } from "../shared/api.ts";
 import { derivedKey } from "../shared/queries.ts";
 import type { KioskView } from "./screens.ts";
@@ -23,17 +23,16 @@ export const isUnbound = (error: unknown): boolean =>
   error instanceof Problem && unboundStatuses.has(error.status);
 
 /** Polls this screen's terminal. The first request redeems the token from the URL, if there is one. */
-export const useBinding = (): UseQueryResult<KioskView> =>
-  useQuery({
-    queryKey: derivedKey("GET /api/v1/kiosk"),
-    queryFn: async () => {
-      if (token === "") return callApi("GET /api/v1/kiosk");
-      const view = await callApi("POST /api/v1/kiosk", { body: { token } });
-      token = "";
-      return view;
-    },
-    refetchInterval: ({ state }) => (isUnbound(state.error) ? unboundPollMs : refreshMs),
-    refetchIntervalInBackground: true,
-    // Ignore the browser's offline state: a screen attached to the box needs no network.
-    networkMode: "always",
-  });
+export const bindingQuery = queryOptions({
+  queryKey: derivedKey("GET /api/v1/kiosk"),
+  queryFn: async (): Promise<KioskView> => {
+    if (token === "") return callApi("GET /api/v1/kiosk");
+    const view = await callApi("POST /api/v1/kiosk", { body: { token } });
+    token = "";
+    return view;
+  },
+  refetchInterval: ({ state }) => (isUnbound(state.error) ? unboundPollMs : refreshMs),
+  refetchIntervalInBackground: true,
+  // Ignore the browser's offline state: a screen attached to the box needs no network.
+  networkMode: "always",
+});

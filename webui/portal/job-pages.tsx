@@ -7,7 +7,7 @@ import { maxLengthOf } from "../shared/limits.ts";
 import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
-const jobsPerPage = 25;
+export const jobsPerPage = 25;
 /** The box prices at most this many jobs together. The others are found by their title. */
 const maxShownJobs = 100;
 

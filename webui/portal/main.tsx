@@ -5,9 +5,10 @@ import { findCopierTicket } from "./copier-ticket.ts";
 import { lazySection } from "../shared/lazy-section.tsx";
 import { renderApp } from "../shared/root.tsx";
 import { relayServiceProof } from "../shared/service-proof.ts";
-import { SignedIn, sessionQuery } from "../shared/session.tsx";
+import { SignedIn } from "../shared/session.tsx";
 import "../shared/thumbs.css";
 import { Portal } from "./portal.tsx";
+import { prefetchPortal } from "./first-answers.ts";
 
 const VisitPage = lazySection(() => import("./visit.tsx").then((file) => file.VisitPage), 640);
 const VisitStartPage = lazySection(
@@ -64,4 +65,6 @@ const page =
       ? "welcome"
       : "my";
 const hasSession = page === "my" || page === "guest";
-void renderApp("portal", pages[page], hasSession ? [sessionQuery] : [], { isLazy: !hasSession });
+void renderApp("portal", pages[page], async (client) => hasSession && prefetchPortal(client), {
+  isLazy: !hasSession,
+});

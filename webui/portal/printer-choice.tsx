@@ -4,6 +4,7 @@
 import { useEffect, useSyncExternalStore } from "react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { LongSelect } from "../shared/long-select.tsx";
+import { compareNames } from "../shared/names.ts";
 import { useWords } from "../shared/words.tsx";
 
 const printerStorageKey = "quoin-printer";
@@ -49,6 +50,12 @@ export function choosePrinter(printer: string): void {
   setSelected(printer);
 }
 
+/** Selects the first printer that the box suggests, unless one is selected already. */
+export function selectProposedPrinter(jobs: readonly MyJobView[]): void {
+  const proposed = jobs.find(({ held, places }) => held && places.length > 0)?.places[0]?.printer;
+  if (selected === null && proposed !== undefined) setSelected(proposed);
+}
+
 /** Returns the printer selected on this device, or null before the first selection. */
 export const useChosenPrinter = (): string | null =>
   useSyncExternalStore(
@@ -61,15 +68,13 @@ export const useChosenPrinter = (): string | null =>
 
 export type PrinterPlace = MyJobView["places"][number];
 
-const { compare } = new Intl.Collator(undefined, { numeric: true });
-
 /** Lists the printers available for these jobs, sorted by name. */
 export const listPrinters = (jobs: readonly MyJobView[]): PrinterPlace[] =>
   [
     ...new Map(
       jobs.flatMap(({ held, places }) => (held ? places : [])).map((place) => [place.printer, place]),
     ).values(),
-  ].sort((a, b) => compare(a.printer, b.printer));
+  ].sort((a, b) => compareNames(a.printer, b.printer));
 
 /**
  * Drop-down for choosing the printer, at the top of the page. It defaults to the first printer that the box
@@ -79,10 +84,7 @@ export function PrinterChoice({ jobs }: { readonly jobs: readonly MyJobView[] })
   const { say, printerName } = useWords();
   const printer = useChosenPrinter();
   const printers = listPrinters(jobs);
-  const proposed = jobs.find(({ held, places }) => held && places.length > 0)?.places[0]?.printer;
-  useEffect(() => {
-    if (selected === null && proposed !== undefined) setSelected(proposed);
-  }, [proposed]);
+  useEffect(() => selectProposedPrinter(jobs), [jobs]);
   if (
     printer === null ||
     printers.length === 0 ||

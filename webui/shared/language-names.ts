@@ -1,4 +1,5 @@
-// The name of each language in that language.
+// The name of each language in that language. `webui/catalogue-parts.ts` replaces this file by its result,
+// because a browser is slow to load the names.
 import { allLanguages, type Language } from "../../daemon/words/index.ts";
 
 function nameLanguage(language: Language): string {
@@ -9,8 +10,3 @@ function nameLanguage(language: Language): string {
 export const languageNames: Readonly<Record<Language, string>> = Object.fromEntries(
   allLanguages.map((language) => [language, nameLanguage(language)]),
 );
-
-export const toLanguageOption = (value: Language): { value: Language; label: string } => ({
-  value,
-  label: languageNames[value] ?? value,
-});

@@ -32,8 +32,14 @@ export const toUrlName = (typed: string): string =>
     .replace(/[^A-Za-z0-9._-]+/g, "-")
     .replace(/^[^A-Za-z0-9]+|-+$/g, "");
 
-const { compare } = new Intl.Collator("en", { numeric: true });
+/** Made at the first comparison, because it would delay the first screen. */
+let collator: Intl.Collator | undefined;
 
-/** Sorts by name with numbers in numeric order: salle-9 before salle-10. */
+/** Compares names with numbers in numeric order: salle-9 before salle-10. */
+export function compareNames(a: string, b: string): number {
+  collator ??= new Intl.Collator("en", { numeric: true });
+  return collator.compare(a, b);
+}
+
 export const sortByName = <A extends { readonly name: string }>(items: readonly A[]): A[] =>
-  items.toSorted((a, b) => compare(a.name, b.name));
+  items.toSorted((a, b) => compareNames(a.name, b.name));

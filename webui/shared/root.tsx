@@ -3,13 +3,7 @@ import "@fontsource-variable/inter/index.css";
 import "@mantine/core/styles.css";
 import "./page.css";
 import { MantineProvider } from "@mantine/core";
-import {
-  type FetchQueryOptions,
-  MutationCache,
-  QueryCache,
-  QueryClient,
-  QueryClientProvider,
-} from "@tanstack/react-query";
+import { MutationCache, QueryCache, QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { Problem, setRequestLanguage, UnreachableError } from "./api.ts";
@@ -70,22 +64,20 @@ const paintTimeoutMs = 3_000;
 const prefetchWaitMs = 400;
 
 /**
- * Renders a page. `queries` are the queries that the page's first screen needs; they are prefetched while the
+ * Renders a page. `prefetch` asks the box for what the page's first screen shows, while the
  * translations load. `isLazy` says that the page shows only a placeholder until all its texts have loaded, so
  * there is no first paint to wait for.
  */
 export async function renderApp(
   app: App,
   page: ReactNode,
-  queries: readonly Pick<FetchQueryOptions, "queryKey" | "queryFn">[] = [],
+  prefetch: (client: QueryClient) => Promise<unknown>,
   { isLazy = false } = {},
 ): Promise<void> {
   const language = findLanguage(app, undefined);
   setRequestLanguage(language);
-  const prefetches = Promise.all([
-    client.prefetchQuery(establishmentQuery),
-    ...queries.map((each) => client.prefetchQuery(each)),
-  ]);
+  // The page asks again for what failed here, and shows the error.
+  const prefetches = Promise.allSettled([client.prefetchQuery(establishmentQuery), prefetch(client)]);
   while (!(await loadCataloguePart(language, "first"))) await pause(retryMs);
   await Promise.race([prefetches, pause(prefetchWaitMs)]);
   // Service workers exist only in a secure context. Elsewhere the page works without one.

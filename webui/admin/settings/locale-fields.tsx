@@ -5,7 +5,7 @@ import type { LocaleView } from "../../../daemon/features/settings/routes/place.
 import { formatTime } from "../../../daemon/words/format.ts";
 import { callApi } from "../../shared/api.ts";
 import type { Fields } from "../../shared/fields.ts";
-import { toLanguageOption } from "../../shared/language-names.ts";
+import { languageNames } from "../../shared/language-names.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { type Language, useWords } from "../../shared/words.tsx";
 import { waitForRestart } from "../parts/wait-for-restart.ts";
@@ -44,7 +44,7 @@ export function LanguageFields({ form }: { readonly form: Fields<LocaleValues> }
     <>
       <SelectField
         label={say("first-run.language")}
-        data={allLanguages.map(toLanguageOption)}
+        data={allLanguages.map((value) => ({ value, label: languageNames[value] ?? value }))}
         {...form.bind("language")}
       />
       <Checkbox.Group
@@ -57,7 +57,7 @@ export function LanguageFields({ form }: { readonly form: Fields<LocaleValues> }
           {allLanguages
             .filter((each) => each !== form.values.language)
             .map((each) => (
-              <Checkbox key={each} {...toLanguageOption(each)} />
+              <Checkbox key={each} value={each} label={languageNames[each]} />
             ))}
         </Group>
       </Checkbox.Group>
