@@ -1,21 +1,8 @@
-// Measures pages in Debian's Chromium: bytes fetched, time to first paint, and input latency.
+// Opens pages in Debian's Chromium, and measures their input latency.
 import { type Browser, type BrowserContext, chromium, type Page } from "playwright-core";
 import { password } from "../../e2e/console.ts";
 import { toolPath } from "../../setup/tools.ts";
 import { type Figure, figureAtMost, median, quantile } from "../figure.ts";
-
-export interface WebApp {
-  readonly name: "portal" | "kiosk" | "console";
-  readonly url: string;
-  /** Selector of an element that is present once the first page has loaded. */
-  readonly stands: string;
-  readonly kilobytes: number;
-  readonly paintMs: number;
-}
-
-/** CPU throttling factor: a cheap tablet compared with a fast laptop. */
-const slowdown = 6;
-const openings = 5;
 
 export const openChromium = (): Promise<Browser> =>
   chromium.launch({
@@ -26,6 +13,8 @@ export const openChromium = (): Promise<Browser> =>
       "--disable-quic",
       "--no-first-run",
       "--disable-background-networking",
+      // Playwright asks for the stack of each request, for which V8 would parse the whole script again.
+      "--js-flags=--no-enable-lazy-source-positions",
     ],
     headless: true,
   });
@@ -54,52 +43,6 @@ export async function openContext(browser: Browser, http: string, cookie?: strin
   const [name = "", value = ""] = cookie?.split("=") ?? [];
   if (cookie !== undefined) await context.addCookies([{ name, value, url: http }]);
   return context;
-}
-
-/** Page script that totals the bytes of the scripts requested before the first paint. */
-const bytesBefore = (paintedAt: number): string => `performance.getEntriesByType("resource")
-  .filter(({ name, startTime }) => name.endsWith(".js") && startTime < ${paintedAt})
-  .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;
-
-export async function measureWebApp(
-  browser: Browser,
-  http: string,
-  app: WebApp,
-  cookie?: string,
-): Promise<Figure[]> {
-  const paints: number[] = [];
-  let bytes = 0;
-  for (let i = 0; i < openings; i++) {
-    const context = await openContext(browser, http, cookie);
-    const page = await context.newPage();
-    const client = await context.newCDPSession(page);
-    await client.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
-    await page.goto(app.url);
-    await page.locator(app.stands).first().waitFor({ timeout: 60_000 });
-    const paint = await page.waitForFunction(
-      "performance.getEntriesByName('first-contentful-paint')[0]?.startTime",
-    );
-    const paintedAt = Number(await paint.jsonValue());
-    paints.push(paintedAt);
-    bytes = Number(await page.evaluate(bytesBefore(paintedAt)));
-    await context.close();
-  }
-  return [
-    figureAtMost(
-      `script of the ${app.name}'s first page`,
-      bytes / 1_000,
-      "KB",
-      app.kilobytes,
-      "gzip, as a box without a trusted name serves it",
-    ),
-    figureAtMost(
-      `first contentful paint, ${app.name}`,
-      median(paints),
-      "ms",
-      app.paintMs,
-      `CPU slowed down ${slowdown}×; median of ${openings}`,
-    ),
-  ];
 }
 
 /** Records the time from input to next paint for each interaction. Call it before the first input. */

@@ -122,8 +122,8 @@ export async function browserFigures(page: Page, http: string): Promise<Figure[]
       `${userCountText} people: first rows, in the browser`,
       median(first),
       "ms",
-      150,
-      "from the click on the menu",
+      200,
+      "from the click on the menu; another page within a fifth of a second feels immediate",
     ),
     figureAtMost(
       `${userCountText} people: a search, in the browser`,

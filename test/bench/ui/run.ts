@@ -1,80 +1,72 @@
 // `npm run bench:ui`: measures the web pages in Debian's Chromium against a real box. Prints each result
-// beside its target or baseline, as a table or, with `-- --json`, as JSON.
+// beside its target or baseline, as a table or, with `-- --json`, as JSON. `-- --against FOLDER` compares only
+// the first paints with those of another checkout, whose pages are built.
 import { parseArgs } from "node:util";
 import type { Browser, Page } from "playwright-core";
 import { type BoxProcess, removeDirectory } from "../../e2e/box-process.ts";
-import { params, password } from "../../e2e/console.ts";
+import { params } from "../../e2e/console.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
 import { checkDebianPackages } from "../../setup/debian.ts";
 import { type Figure, printFigures } from "../figure.ts";
+import { measureFirstPaint } from "./first-paint.ts";
 import { listenerFigures } from "./listeners.ts";
 import {
   interactionFigure,
   interactionsOf,
-  measureWebApp,
   openChromium,
   openContext,
   signIn,
-  type WebApp,
   watchInteractions,
 } from "./pages.ts";
 import { boxFigures, browserFigures } from "./people.ts";
-import { startLargeSchool } from "./school.ts";
+import { startLargeSchool, startSchool } from "./school.ts";
+import { appNames, prepareWebApps, type WebApp } from "./web-apps.ts";
 
-const { values } = parseArgs({ options: { json: { type: "boolean", default: false } } });
+const { values } = parseArgs({
+  options: { json: { type: "boolean", default: false }, against: { type: "string" } },
+});
 checkDebianPackages({ install: false });
 const logProgress = (what: string): void => console.error(`measuring ${what} …`);
 
 const printer = await startFakePrinter({ pages: 1 });
 logProgress("nothing yet: filling the school");
-const box = await startLargeSchool(printer.uri);
+const { against } = values;
+const box = await (against === undefined ? startLargeSchool : startSchool)(printer.uri);
+const other = against === undefined ? undefined : await startSchool(printer.uri, against);
 const browser = await openChromium();
 try {
-  printFigures(await measureFigures(box, browser), values.json);
+  printFigures(await (other ? compareFirstPaints(other) : measureFigures(browser)), values.json);
 } finally {
   await browser.close();
-  await box.stop();
+  for (const each of other ? [box, other] : [box]) {
+    await each.stop();
+    await removeDirectory(each.data);
+  }
   await printer.close();
-  await removeDirectory(box.data);
 }
 process.exit(0);
 
-async function measureFigures({ ready: { http }, client }: BoxProcess, chromium: Browser): Promise<Figure[]> {
-  await client.call("PUT /api/v1/users/{login}/password", {
-    params: { login: "amelie" },
-    body: { password },
-  });
-  const { address } = await client.call("POST /api/v1/terminals/{terminal}/screens", {
-    params: { terminal: "hall" },
-  });
+async function compareFirstPaints(otherBox: BoxProcess): Promise<Figure[]> {
+  const [ours, theirs] = await Promise.all([prepareWebApps(box), prepareWebApps(otherBox)]);
+  const figures: Figure[] = [];
+  logProgress("first pages");
+  for (const name of appNames) figures.push(...(await measureFirstPaint(browser, ours[name], theirs[name])));
+  return figures;
+}
+
+async function measureFigures(chromium: Browser): Promise<Figure[]> {
+  const { http } = box.ready;
+  const { portal, kiosk, console } = await prepareWebApps(box);
   const boss = await signIn(http, params.login);
-  const pupil = await signIn(http, "amelie");
-  const portal: WebApp = { name: "portal", url: http, stands: "main h1", kilobytes: 150, paintMs: 1_500 };
-  const kiosk: WebApp = {
-    name: "kiosk",
-    url: address,
-    stands: "main svg[role=img] path",
-    kilobytes: 150,
-    paintMs: 1_200,
-  };
-  const console: WebApp = {
-    name: "console",
-    url: new URL("/admin", http).href,
-    stands: "main h1",
-    kilobytes: 300,
-    paintMs: 2_500,
-  };
   const figures: Figure[] = [];
   logProgress("the list of people");
   figures.push(...(await boxFigures(http, boss)));
   const office = await (await openContext(chromium, http, boss)).newPage();
   figures.push(...(await browserFigures(office, http)));
   logProgress("first pages");
-  figures.push(...(await measureWebApp(chromium, http, portal, pupil)));
-  figures.push(...(await measureWebApp(chromium, http, kiosk)));
-  figures.push(...(await measureWebApp(chromium, http, console, boss)));
+  for (const app of [portal, kiosk, console]) figures.push(...(await measureFirstPaint(chromium, app)));
   logProgress("interactions");
-  const phone = await (await openContext(chromium, http, pupil)).newPage();
+  const phone = await (await openContext(chromium, http, portal.cookie)).newPage();
   const screen = await (await openContext(chromium, http)).newPage();
   const times = [
     ...(await measureInteractions(office, console, typeAndSort)),
@@ -93,7 +85,7 @@ async function measureInteractions(
   use: (page: Page) => Promise<void>,
 ): Promise<number[]> {
   await page.goto(app.url);
-  await page.locator(app.stands).first().waitFor();
+  await page.locator(app.usable).first().waitFor();
   await watchInteractions(page);
   await use(page);
   return interactionsOf(page);

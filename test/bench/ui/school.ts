@@ -1,24 +1,25 @@
-// Starts a box with a hundred thousand users, an administrator, a printer and a terminal.
+// Starts a box with an administrator, a printer and a terminal, and gives it a hundred thousand users.
 import { join } from "node:path";
 import { openEmbeddedStore } from "../../../cluster/index.ts";
-import {
-  type BoxProcess,
-  furnishBox,
-  hallConfig,
-  newDirectory,
-  startBoxProcess,
-} from "../../e2e/box-process.ts";
+import { type BoxProcess, furnishBox, hallConfig, startBoxProcess } from "../../e2e/box-process.ts";
 import { addAdministrator } from "../../e2e/console.ts";
 import { enrolPupils, maxPupils } from "../pupils.ts";
 
 export const benchUserCount = maxPupils;
 const settings = `${hallConfig}log:\n  level: warn\n`;
 
-export async function startLargeSchool(printer: string): Promise<BoxProcess> {
-  const data = await newDirectory();
-  const box = await startBoxProcess({ data, config: settings });
+/** `checkout` is the folder of another checkout, whose box is started instead of ours. */
+export async function startSchool(printer: string, checkout?: string): Promise<BoxProcess> {
+  const program = checkout === undefined ? {} : { program: join(checkout, "daemon/main.ts") };
+  const box = await startBoxProcess({ config: settings, ...program });
   await furnishBox(box, printer);
   await addAdministrator(box);
+  return box;
+}
+
+export async function startLargeSchool(printer: string): Promise<BoxProcess> {
+  const box = await startSchool(printer);
+  const { data } = box;
   await box.stop();
   const store = await openEmbeddedStore({ directory: join(data, "store") });
   try {

@@ -9,6 +9,7 @@ import { countElements, isSettled, linkedPages } from "../../e2e/in-page.mjs";
 import { loadConsolePages } from "../../webui/console-pages.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";
 import type { Campus } from "./campus.ts";
+import { addLease } from "./recipes/leases.ts";
 import {
   activityOf,
   administrator,
@@ -68,6 +69,7 @@ async function listConsoleAddresses({ owner }: Campus): Promise<string[]> {
     budgets: departmentOf(0),
     departments: departmentOf(0),
     groups: groupOf(0),
+    leases: printerOf(0),
     printers: printerOf(0),
     sites: sites[0],
   };
@@ -202,6 +204,7 @@ function summarizeCosts(costs: readonly PageCost[]): Figure[] {
 }
 
 export async function measureConsolePages(campus: Campus): Promise<Figure[]> {
+  await addLease(campus);
   const tours: Tour[] = [
     { login: administrator, addresses: await listConsoleAddresses(campus) },
     { login: busiest, addresses: ["/", "/my/approvals"] },

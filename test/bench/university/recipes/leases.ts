@@ -1,5 +1,6 @@
 // Recipes for leases and their invoices.
 import { invoiceIdOf } from "../../../../daemon/domain/printers/lease.ts";
+import type { Campus } from "../campus.ts";
 import { dayOf } from "../furnish.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { countTo, printerOf } from "../size.ts";
@@ -14,11 +15,16 @@ const createTerms = () => ({
 });
 const createInvoice = () => ({ from: dayOf(366), to: dayOf(1), black: { clicks: 150_000 } });
 
+/** Gives the first printer a lease with an invoice. */
+export async function addLease({ owner }: Campus): Promise<void> {
+  await owner.call("PUT /leases/{printer}", { params, body: createTerms() });
+  await owner.call("POST /leases/{printer}/invoices", { params, body: createInvoice() });
+}
+
 const withInvoice =
   (recipe: Recipe): Recipe =>
   async (campus, trial) => {
-    await campus.owner.call("PUT /leases/{printer}", { params, body: createTerms() });
-    await campus.owner.call("POST /leases/{printer}/invoices", { params, body: createInvoice() });
+    await addLease(campus);
     return recipe(campus, trial);
   };
 const nameInvoice = (): RecipeInput => ({ params: { ...params, invoice: invoiceIdOf(createInvoice()) } });
