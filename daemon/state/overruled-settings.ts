@@ -23,10 +23,21 @@ import type { SamplePrints } from "./sample-prints.ts";
 import type { SampleSite } from "./sample-site.ts";
 import { readTable } from "./tables.ts";
 
+/** Thousands of kinds of people share their rows of the rights, and with them their list of sample printers. */
+const comparedRights = new WeakMap<SamplePrints["printers"], Map<string, readonly Overruling[]>>();
+
+function compareAllRights(site: SampleSite, samples: SamplePrints): readonly Overruling[] {
+  const known = comparedRights.get(samples.printers) ?? new Map<string, readonly Overruling[]>();
+  const key = printerFunctions.filter((name) => isRuledOut(name, samples)).join();
+  const compare = (name: PrinterFunction) => compareRights(site.readRights(samples.groups), name, samples);
+  const overrulings = known.get(key) ?? printerFunctions.flatMap(compare);
+  comparedRights.set(samples.printers, known.set(key, overrulings));
+  return overrulings;
+}
+
 export function listOverrulings(site: SampleSite, samples: SamplePrints): Overruling[] {
-  const rows = site.readRights(samples.groups);
   return [
-    ...printerFunctions.flatMap((name) => compareRights(rows, name, samples)),
+    ...compareAllRights(site, samples),
     ...compareQuotas(site.state, samples),
     ...comparePayers(site.state, samples),
     ...comparePrices(site.state, samples),

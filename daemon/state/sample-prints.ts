@@ -22,7 +22,7 @@ import type { StateReader } from "./reader.ts";
 import { Rehearsal } from "./release-explanation.ts";
 import type { ReleaseFindings } from "./release-steps.ts";
 import { type CountedLimit, quotaLimitsFor } from "./remaining-quota.ts";
-import type { SamplePrinter, SampleSite } from "./sample-site.ts";
+import type { PrinterDivision, SamplePrinter, SampleSite } from "./sample-site.ts";
 import { buildTrialJob } from "./trial-job.ts";
 
 type Ink = "black" | "color";
@@ -60,11 +60,11 @@ export class SamplePrints {
   readonly groups: readonly string[];
   /** One printer of each set that the person's rights could tell apart, for any function. */
   readonly printers: readonly SamplePrinter[];
-  readonly #sets: ReturnType<SampleSite["dividePrinters"]>;
+  readonly #sets: PrinterDivision["sets"];
   readonly #standIns: readonly SamplePrinter[];
   readonly #site: SampleSite;
   readonly #state: StateReader;
-  readonly #decided: Readonly<Record<Ink, Sample[]>> = { black: [], color: [] };
+  readonly #decided = new Map<string, Sample>();
 
   /** `state` is the site's, or one in which the user is made up. */
   constructor(site: SampleSite, user: User, state: StateReader = site.state) {
@@ -72,17 +72,19 @@ export class SamplePrints {
     this.#state = state;
     this.user = user;
     this.groups = groupsOf(state, user);
-    const sets = site.dividePrinters(this.groups);
+    const { sets, printers, standIns } = site.dividePrinters(this.groups);
     this.#sets = sets;
-    this.printers = sets.flat();
-    this.#standIns = sets.map((set) => ({ ...set[0], count: sumBy(set, ({ count }) => count) }));
+    this.printers = printers;
+    this.#standIns = standIns;
   }
 
   /** Decides the page at one printer after the other, as far as the caller reads. */
   *decide(ink: Ink): Generator<Sample> {
-    for (const [n, at] of this.#standIns.entries()) {
-      this.#decided[ink][n] ??= this.#decideAt(at, ink);
-      yield this.#decided[ink][n];
+    for (const at of this.#standIns) {
+      const key = `${ink} ${at.likeness}`;
+      const sample = this.#decided.get(key) ?? this.#decideAt(at, ink);
+      this.#decided.set(key, sample);
+      yield { ...sample, at };
     }
   }
 

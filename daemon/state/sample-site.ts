@@ -11,6 +11,7 @@ import { money, zero } from "../domain/money/money.ts";
 import { mayPrintColor } from "../domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "../domain/printers/printing.ts";
 import { foldForSearch } from "../domain/search-text.ts";
+import { sumBy } from "../domain/sum.ts";
 import { listNamingRules } from "./alike-printers.ts";
 import { deriveFrom } from "./kept-records.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
@@ -28,12 +29,22 @@ interface PrinterSet {
   readonly isReachable: boolean;
   /** Whether the operator who asks may see them. */
   readonly isSeen: boolean;
+  /** Equal for sets that differ only in their groups of printers, which matter only to rights. */
+  readonly likeness: string;
 }
 
 /** A printer that stands for `count` printers of its set. */
 export interface SamplePrinter extends PrinterSet {
   readonly printer: Printer;
   readonly count: number;
+}
+
+/** The printers as the same rows of the rights divide them. */
+export interface PrinterDivision {
+  readonly sets: readonly (readonly [SamplePrinter, ...SamplePrinter[]])[];
+  readonly printers: readonly SamplePrinter[];
+  /** One printer for each set. Samples are decided alike at those with the same `likeness`. */
+  readonly standIns: readonly SamplePrinter[];
 }
 
 /** A made-up department with a budget that pays only where a setting says so. */
@@ -103,6 +114,7 @@ export class SampleSite {
   readonly hasPrinters: boolean;
   readonly #real: StateReader;
   readonly #records = new Map<string, unknown>();
+  readonly #divisions = new Map<string, PrinterDivision>();
   /** The most usual come first. */
   readonly #sets: readonly PrinterSet[];
 
@@ -134,15 +146,22 @@ export class SampleSite {
   }
 
   /** Divides the printers into sets at which a sample of a member of these groups is decided alike. */
-  dividePrinters(groups: readonly string[]): (readonly [SamplePrinter, ...SamplePrinter[]])[] {
+  dividePrinters(groups: readonly string[]): PrinterDivision {
     const rows = this.readRights(groups);
+    const key = JSON.stringify(rows.map(([group]) => group));
+    const division = this.#divisions.get(key) ?? this.#divideBy(rows);
+    this.#divisions.set(key, division);
+    return division;
+  }
+
+  #divideBy(rows: ReturnType<typeof selectRightRows>): PrinterDivision {
     const named = new Set(rows.flatMap(([, row]) => Object.keys(row.printers ?? {})));
     const judge = ({ printer }: SamplePrinter): string =>
       (["print", "print-color", "free"] as const)
         .map((each) => judgeByRows(rows, each, printer))
         .map(({ allowed, never }) => (never ? "never" : allowed))
         .join();
-    return this.#sets.flatMap((set) => {
+    const sets = this.#sets.flatMap((set) => {
       const { all } = set;
       const apart = [...named].flatMap((name) => all.get(name) ?? []);
       const other = all.values().find(({ name }) => !named.has(name));
@@ -152,6 +171,12 @@ export class SampleSite {
       ];
       return [...Map.groupBy(printers, judge).values()] as [SamplePrinter, ...SamplePrinter[]][];
     });
+    const standIns = sets.map((set) => ({
+      ...set[0],
+      count: sumBy(set, ({ count }) => count),
+      likeness: `${judge(set[0])} ${set[0].likeness}`,
+    }));
+    return { sets, printers: sets.flat(), standIns };
   }
 
   /** Puts a printer and its queue into the site, as a sample finds them. */
@@ -170,32 +195,26 @@ export class SampleSite {
     const isAnyServed = printers.some(isServed);
     const naming = listNamingRules(this.rules);
     const ruledQueues = new Set(this.rules.flatMap(({ when }) => when.queues ?? []).map(foldForSearch));
-    const sets = Map.groupBy(printers, (printer) => {
+    const describe = (printer: Printer): string => {
       const { name, mode, confidential } = queueOf(printer);
       const rules = naming.get(foldForSearch(printer.name));
-      if (rules?.includes("target")) return printer;
+      if (rules?.includes("target")) return printer.name;
       const way = [
         isServed(printer),
         mode === "tracked",
         confidential,
         ruledQueues.has(foldForSearch(name)) && name,
       ];
-      return [
-        way,
-        rules,
-        isSeen(printer),
-        printer.price,
-        printer.cleared,
-        hasColor(printer),
-        printer.groups,
-      ].join("\n");
-    });
+      return [way, rules, isSeen(printer), printer.price, printer.cleared, hasColor(printer)].join("\n");
+    };
+    const sets = Map.groupBy(printers, (printer) => [describe(printer), printer.groups].join("\n"));
     const rankOf = ({ queue }: Pick<SamplePrinter, "queue">): number => Number(queue.mode === "tracked");
     return Array.from(sets.values(), (all) => ({
       all: new Map<string, Printer>(all.map((printer) => [printer.name, printer])),
       queue: queueOf(all[0] as Printer),
       isReachable: !isAnyServed || all.some(isServed),
       isSeen: all.some(isSeen),
+      likeness: describe(all[0] as Printer),
     })).sort((a, b) => rankOf(a) - rankOf(b) || b.all.size - a.all.size);
   }
 }

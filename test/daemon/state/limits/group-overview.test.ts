@@ -183,6 +183,19 @@ test("people whom no setting tells apart share one decision, and other work has 
   assert.deepEqual([finishAtOnce(kinds.listCohorts("everywhere")).length, decisions], [41, 3]);
 });
 
+test("printers of different groups share one decision unless a right tells the groups apart", () => {
+  const rights = { Club: { all: { print: true }, printerGroups: { Library: color("never").all } } };
+  const world = createSchool(money(0));
+  for (const name of ["Library", "Lab", "Office"]) addPrinter(world, name.toLowerCase(), { groups: [name] });
+  world.apply(new Map([[keys.rights, rights]]));
+  const site = new SampleSite(readWithPeople(world));
+  const countDecisions = (group: string): number => {
+    const grouped = site.dividePrinters([group]).standIns.filter(({ printer }) => printer.groups?.length);
+    return new Set(grouped.map(({ likeness }) => likeness)).size;
+  };
+  assert.deepEqual(["6e", "Club"].map(countDecisions), [1, 2]);
+});
+
 test("the group overview shows how many printers each group may use, given its own, inherited and default permissions", () => {
   const countsOf = (rights: GroupFacts["rights"]) =>
     Object.fromEntries(cardsOf({ rights }).map(({ name, openPrinters }) => [name, openPrinters]));
