@@ -30,10 +30,9 @@ export function lazyComponent<Props extends object>(
   const source: Source<Props> = { load, ...defaultFallback, ...fallback };
   // Ignore a failed preload: the component is requested again when it is shown.
   if (fallback.early)
-    void whenCatalogueLoaded().then(
-      async () => (source.Part = await load()),
-      () => undefined,
-    );
+    void whenCatalogueLoaded()
+      .then(async () => (source.Part = await load()))
+      .catch(() => undefined);
   return (props) => <LazyLoader source={source} props={props} />;
 }
 
