@@ -39,7 +39,7 @@ export interface MemberParts extends ProgressParts {
 
 /** Also the wait after a start, by when this box's copy of the state names every file that is needed. */
 const tidyIntervalMs = 60_000;
-/** The wait after a copy that was of no use. It doubles each time, since a copy is some 300 MB. */
+/** The wait after a copy that was of no use. It doubles each time, since a copy is some 250 MB. */
 const firstRetryMs = 10_000;
 
 export class RolloutMember {
