@@ -15,6 +15,7 @@ import { createPwgDecoder } from "../inspect/pwg.ts";
 import type { PixelSink, RasterPage } from "../inspect/raster.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
 import { createLineScaler, createPixelReader, createRowScaler, LineAssembler } from "./raster-lines.ts";
+import { type CodedLineSink, RunCopier } from "./raster-runs.ts";
 import { createLineEncoder, writePageHeader } from "./write-raster.ts";
 
 export interface RewriteParts {
@@ -30,6 +31,8 @@ export interface RewriteParts {
  */
 const pieceBytes = 512;
 const maxBusyMs = 10;
+/** Lines are passed on in blocks of this size, because encrypting each by itself costs more than coding it. */
+const blockBytes = 64 * 1024;
 /** The largest width of a page, in dots. A0 at 1200 dpi is 39 732 by 56 173 dots. */
 const maxWidthDots = 65_536;
 /** A banner may be 44 metres long at 600 dpi, and have 15 m². */
@@ -69,7 +72,7 @@ export async function* rewriteRaster(
       signal.throwIfAborted();
       yieldedAt = clock.monotonic();
     }
-    yield* writer.output.splice(0);
+    if (writer.output.length > 0) yield* writer.output.splice(0);
   }
   if (isRefusal(decoder.finish())) throw engineFault("the raster is cut short");
   const expected = order.impressions / order.copies;
@@ -87,6 +90,8 @@ class PageWriter {
   readonly #pageEnded: RewriteParts["pageEnded"];
   #pageNumber = 0;
   #bytes = 0;
+  #block = new Uint8Array(0);
+  #blockFilled = 0;
 
   constructor(order: ConversionSpec, keepsHeaders: boolean, pageEnded: RewriteParts["pageEnded"]) {
     this.#order = order;
@@ -110,10 +115,14 @@ class PageWriter {
 
     const [across, down] = page.transform ?? uprightTransform;
     const channels = isColorType(type) ? 3 : 1;
-    const readPixels =
-      gray && channels === 3 ? createGrayAsRgbReader(page) : createPixelReader(page, channels);
-    const scaleLine = createLineScaler(page.width, width, channels, across !== transform[0]);
+    const isMirrored = across !== transform[0];
     const lines = this.#createLineSink(down !== transform[1]);
+    const dropsColor = gray && channels === 3;
+    const keepsPixels = page.type === type && !page.isInk && !dropsColor;
+    if (keepsPixels && width === page.width && height === page.height)
+      return new RunCopier(page, isMirrored, lines);
+    const readPixels = dropsColor ? createGrayAsRgbReader(page) : createPixelReader(page, channels);
+    const scaleLine = createLineScaler(page.width, width, channels, isMirrored);
     const addLine = createRowScaler(
       page.height,
       height,
@@ -130,27 +139,41 @@ class PageWriter {
    * Collects a page's encoded lines. They are written immediately or, if `isReversed`, in reverse order at
    * the end of the page.
    */
-  #createLineSink(isReversed: boolean): { add(encoded: Uint8Array): void; end(): void } {
+  #createLineSink(isReversed: boolean): CodedLineSink {
     const waiting: Uint8Array[] = [];
     let waitingBytes = 0;
     return {
       add: (encoded) => {
-        if (!isReversed) return this.#write(encoded.slice());
+        if (!isReversed) return this.#write(encoded);
         waitingBytes += encoded.length;
         if (waitingBytes > maxTurnedBytes)
           throw engineFault("a back of the raster is too large to be turned");
         waiting.push(encoded.slice());
       },
       end: () => {
-        for (const encoded of waiting.reverse()) this.#write(encoded);
+        this.#passBlockOn();
+        // These lines are not copied into blocks, which would hold the page in memory twice.
+        for (const encoded of waiting.reverse()) this.output.push(encoded);
+        this.#bytes += waitingBytes;
         this.#pageEnded(this.#bytes);
       },
     };
   }
 
   #write(bytes: Uint8Array): void {
-    this.output.push(bytes);
+    if (this.#blockFilled + bytes.length > this.#block.length) {
+      this.#passBlockOn();
+      this.#block = new Uint8Array(Math.max(blockBytes, bytes.length));
+    }
+    this.#block.set(bytes, this.#blockFilled);
+    this.#blockFilled += bytes.length;
     this.#bytes += bytes.length;
+  }
+
+  #passBlockOn(): void {
+    if (this.#blockFilled > 0) this.output.push(this.#block.subarray(0, this.#blockFilled));
+    this.#block = this.#block.subarray(this.#blockFilled);
+    this.#blockFilled = 0;
   }
 }
 

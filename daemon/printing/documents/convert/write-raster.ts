@@ -96,7 +96,8 @@ function writeUrfHeader({ width, height, dpi, type, sides }: PageHeader, origina
 }
 
 const maxLineRepeat = 256;
-const maxRun = 128;
+/** The most pixels that one code can stand for. */
+export const maxRun = 128;
 
 /**
  * Creates the encoder for a page's lines. Its input is brightness values: three bytes per pixel for RGB

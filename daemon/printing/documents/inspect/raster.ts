@@ -73,7 +73,7 @@ const maxLineBytes = 2_500_000;
 
 /**
  * Creates the receiver of a page's decoded pixels, or returns undefined to skip the page. A decoder that is
- * given no such factory only detects colour.
+ * given no such factory detects colour and repeated pages instead. `header` is valid only during the call.
  */
 export type PixelSinkFactory = (page: RasterPage, header: Uint8Array) => PixelSink | undefined;
 
@@ -85,7 +85,9 @@ export function createRasterDecoder(
   limits: RasterLimits,
   createSink?: PixelSinkFactory,
 ): RasterDecoder {
-  let rest: Uint8Array = new Uint8Array(0);
+  /** Its first `restBytes` bytes are an unfinished header or run, to which the next chunk is appended. */
+  let input: Uint8Array = new Uint8Array(0);
+  let restBytes = 0;
   let fileSeen = false;
   let lines: LineDecoder | undefined;
   let header: RasterPage | undefined;
@@ -128,7 +130,7 @@ export function createRasterDecoder(
       } else {
         const from = at;
         at = lines.take(bytes, at);
-        if (at > from) checksum = crc32(bytes.subarray(from, at), checksum);
+        if (!createSink && at > from) checksum = crc32(bytes.subarray(from, at), checksum);
         if (lines.damaged) refusal = refuse("document-damaged", { page: pages.length + 1 });
         if (!lines.done) return at;
         pages.push({ color: lines.color(), size: sizes.classOf(...header.size) });
@@ -141,13 +143,17 @@ export function createRasterDecoder(
 
   return {
     push(chunk) {
-      const bytes = rest.length === 0 ? chunk : join(rest, chunk);
-      rest = bytes.slice(take(bytes));
+      const end = restBytes + chunk.length;
+      if (end > input.length) input = enlarge(input, end);
+      input.set(chunk, restBytes);
+      const taken = take(input.subarray(0, end));
+      input.copyWithin(0, taken, end);
+      restBytes = end - taken;
       return refusal === undefined;
     },
     finish() {
       if (refusal) return refusal;
-      if (!fileSeen || lines !== undefined || rest.length > 0)
+      if (!fileSeen || lines !== undefined || restBytes > 0)
         return refuse("document-damaged", { page: pages.length + 1 });
       if (pages.length === 0) return refuse("document-empty");
       const raster = survey.facts();
@@ -163,11 +169,10 @@ export function createRasterDecoder(
   };
 }
 
-function join(a: Uint8Array, b: Uint8Array): Uint8Array {
-  const both = new Uint8Array(a.length + b.length);
-  both.set(a);
-  both.set(b, a.length);
-  return both;
+function enlarge(bytes: Uint8Array, length: number): Uint8Array {
+  const larger = new Uint8Array(length);
+  larger.set(bytes);
+  return larger;
 }
 
 function checkPage(page: RasterPage, limits: RasterLimits): Refusal | undefined {

@@ -27,6 +27,8 @@ const order: ConversionSpec = {
   impressions: 1,
 };
 
+const rotatedBacks: Partial<ConversionSpec> = { back: "rotated", sides: "two-sided-long-edge" };
+
 /** Builds a grey page from rows of digits. */
 const pageOf = (...rows: string[]): RasterPageToWrite => ({
   width: rows[0]?.length ?? 0,
@@ -94,6 +96,31 @@ test("raster back sides are oriented as each printer requires, with matching PWG
       "a back that a client turned is set upright",
     );
   }
+});
+
+test("a colour page that already suits the printer keeps every pixel, on a front and on a rotated back", async (t) => {
+  const rewrite = await rewriter(t);
+  const [width, height] = [400, 150];
+  const pixel = (x: number, y: number): number[] => (x < y ? [9, 8, 7] : [x % 256, y >> 1, (x * 7) % 256]);
+  const page: RasterPageToWrite = { width, height, dpi: 72, kind: "srgb", pixel };
+  const turned: RasterPageToWrite = { ...page, pixel: (x, y) => pixel(width - 1 - x, height - 1 - y) };
+  const bytes = await rewrite(pwgFile([page, page, page]), { ...rotatedBacks, impressions: 3 });
+  for (const [side, expected] of [page, turned, page].entries())
+    assert.deepEqual(decodeRasterPage(bytes, side).rgb, decodeRasterPage(pwgFile([expected]), 0).rgb);
+});
+
+test("an Apple raster line that ends early and repeats beyond its page is valid in PWG raster", async (t) => {
+  const rewrite = await rewriter(t);
+  const headers = urfFile([{ width: 200, height: 2, dpi: 72, kind: "sgray", pixel: () => [0] }]).subarray(
+    0,
+    44,
+  );
+  // Ten times a line of three different pixels, after which code 128 leaves the rest white.
+  const line = Buffer.of(9, 254, 10, 20, 30, 128);
+  const file = Buffer.concat([headers, line, headers.subarray(12), line]);
+  const bytes = await rewrite(file, { ...rotatedBacks, gray: true, impressions: 2 });
+  assert.deepEqual([...bytes.subarray(1800, 1809)], [1, 254, 10, 20, 30, 127, 255, 68, 255]);
+  assert.deepEqual([...bytes.subarray(1809 + 1796)], [1, 68, 255, 127, 255, 254, 30, 20, 10]);
 });
 
 test("a raster is upscaled by repeating pixels and downscaled by averaging them", async (t) => {
