@@ -124,7 +124,11 @@ class ByteWriter {
   text(text: string): void {
     // Encode straight into the buffer, to avoid an allocation for each short string.
     const at = this.#reserve(2 + text.length * 3);
-    const { written } = utf8.encodeInto(text, this.#bytes.subarray(at + 2));
+    let written = 0;
+    // Most texts are short and in ASCII, and a loop copies those in less time than a call of the encoder takes.
+    for (; written < text.length && text.charCodeAt(written) < 0x80; written++)
+      this.#bytes[at + 2 + written] = text.charCodeAt(written);
+    if (written < text.length) written = utf8.encodeInto(text, this.#bytes.subarray(at + 2)).written;
     this.#used = at;
     this.u16(written);
     this.#used += written;

@@ -84,15 +84,10 @@ export function startUpkeep(
         .query({ name: "jobs" })
         .filter((job) => (job.spoolBox === box || job.copy === box) && job.order === undefined),
     needed: (id) => {
+      if (intake.fresh(id)) return true;
       const job = findLivePart(accounting, id);
       const isOurs = job?.spoolBox === box || job?.copy === box;
-      return (
-        isOurs ||
-        isUnsure(id) ||
-        intake.fresh(id) !== undefined ||
-        releases.knows(id) ||
-        copies?.isTaking(job?.id ?? id) === true
-      );
+      return isOurs || isUnsure(id) || releases.knows(id) || copies?.isTaking(job?.id ?? id) === true;
     },
     cancel: (job, reason) => accounting.execute({ name: "cancel-job", job, reason, by }),
     warn: (job, leftMs) => accounting.execute({ name: "warn-expiry", job, until: clock.now() + leftMs, by }),

@@ -9,7 +9,7 @@ export interface Random {
  * Pool of random bytes fetched in advance. Each request to the system for random bytes costs 10 µs regardless
  * of size, and a print job would need three such requests.
  */
-const pool = Buffer.alloc(4096);
+const pool = new Uint8Array(4096);
 let used = pool.length;
 
 export const systemRandom: Random = {
@@ -19,7 +19,7 @@ export const systemRandom: Random = {
       randomFillSync(pool);
       used = 0;
     }
-    const drawn = Uint8Array.from(pool.subarray(used, used + length));
+    const drawn = pool.slice(used, used + length);
     // Wipe the used bytes from the pool, since they may become keys.
     pool.fill(0, used, used + length);
     used += length;
@@ -29,7 +29,7 @@ export const systemRandom: Random = {
 
 /** Makes a UUID of version 7 (RFC 9562 §5.7): 48 bits of ms since 1970, then random. */
 export function uuidv7(now: number, random: Random): string {
-  const bytes = Uint8Array.from(random.bytes(16));
+  const bytes = Buffer.from(random.bytes(16));
   let rest = now;
   for (let i = 5; i >= 0; i--) {
     bytes[i] = rest % 256;
@@ -37,7 +37,7 @@ export function uuidv7(now: number, random: Random): string {
   }
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x70;
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
-  const hex = Buffer.from(bytes).toString("hex");
+  const hex = bytes.toString("hex");
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-${hex.slice(12, 16)}-${hex.slice(16, 20)}-${hex.slice(20)}`;
 }
 

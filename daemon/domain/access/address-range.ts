@@ -22,9 +22,15 @@ export function parseAddressRange(text: string): AddressRange | undefined {
   const [, address = "", length] = /^([\da-f:.]+)(?:\/(\d{1,3}))?$/i.exec(text) ?? [];
   const isIpv6 = address.includes(":");
   if (!isIpv6 && !address.includes(".")) return undefined;
-  const bits = parseIpv6(isIpv6 ? address : `::ffff:${address}`);
+  const bits = isIpv6 ? parseIpv6(address) : parseIpv4(address);
   const prefix = length === undefined ? addressBits : Number(length) + (isIpv6 ? 0 : allOfIpv4.prefix);
   return bits === undefined || prefix > addressBits ? undefined : { first: keepPrefix(bits, prefix), prefix };
+}
+
+function parseIpv4(address: string): bigint | undefined {
+  const octets = address.split(".").map(Number);
+  const isValid = /^(?:(?:0|[1-9]\d*)\.){3}(?:0|[1-9]\d*)$/.test(address) && Math.max(...octets) <= 255;
+  return isValid ? allOfIpv4.first | BigInt(octets.reduce((bits, octet) => bits * 256 + octet)) : undefined;
 }
 
 function parseIpv6(address: string): bigint | undefined {

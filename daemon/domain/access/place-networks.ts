@@ -42,7 +42,7 @@ export const ownAddresses: readonly string[] = ["", "127.0.0.1", "::1"];
 
 /** Finds a client's network. The narrowest range decides. Outside all ranges, the box itself may do everything. */
 export function findClientNetwork(networks: PlaceNetworks, address: string): ClientNetwork {
-  const client = parseAddressRange(address.replace(/%.*$/, ""));
+  const client = networks.named.length > 0 && parseAddressRange(address.replace(/%.*$/, ""));
   const found = client && listRanges(networks).find(({ range }) => containsRange(range, client));
   if (found) return found.network;
   return { allows: ownAddresses.includes(address) ? "console" : networks.elsewhere, shared: false };

@@ -32,8 +32,11 @@ export const sentPartOf = (id: JobId): JobId => id.replace(/-late$/, "") as JobI
 
 /** Returns what `find` has for this part or, failing that, for the nearest of its rests. */
 export function findPart<T>(id: JobId, find: (id: JobId) => T | undefined): T | undefined {
-  for (let part = id; restNumberOf(part) <= maxRests; part = restIdOf(part)) {
-    const found = find(part);
+  const own = find(id);
+  if (own !== undefined) return own;
+  const first = firstPartOf(id);
+  for (let rest = restNumberOf(id) + 1; rest <= maxRests; rest++) {
+    const found = find(`${first}-rest${rest}` as JobId);
     if (found !== undefined) return found;
   }
   return undefined;

@@ -54,9 +54,8 @@ export class Body implements AsyncIterable<Uint8Array> {
     const pushedBack = this.#pushedBack.shift();
     if (pushedBack !== undefined) return pushedBack;
     if (this.#ended) return undefined;
-    this.#pace.wait(withinMs);
     try {
-      const chunk = await this.#read();
+      const chunk = await this.#read(withinMs);
       if (chunk === undefined) this.#ended = true;
       else this.#count(chunk);
       return chunk;
@@ -131,14 +130,15 @@ export class Body implements AsyncIterable<Uint8Array> {
    * Reads the next chunk directly, because the stream's own iterator adds and removes a dozen listeners per
    * request.
    */
-  async #read(): Promise<Uint8Array | undefined> {
-    for (;;) {
+  async #read(withinMs: number | undefined): Promise<Uint8Array | undefined> {
+    for (let isFirstWait = true; ; isFirstWait = false) {
       const request = this.#request;
       const chunk = request.read() as Uint8Array | null;
       if (chunk !== null) return chunk;
       // Do not wait for the "end" event, so that the disk can work while Node closes the stream.
       if (request.complete && (request.readableEnded || !request.destroyed)) return undefined;
       if (request.readableEnded || request.destroyed) throw new Error("cut short");
+      if (isFirstWait) this.#pace.wait(withinMs);
       await new Promise<void>((resolve) => {
         this.#wake = resolve;
       });

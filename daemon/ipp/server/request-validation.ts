@@ -61,7 +61,7 @@ export interface Call {
   /** The user authenticated by HTTP Basic over TLS, or by a personal queue URI. */
   readonly proven: User | undefined;
   /** Identifies the personal queue URI in records that outlast the request. */
-  readonly tokenHash?: string;
+  readonly tokenHash?: string | undefined;
   /** The queue that the request addresses. Undefined if the request addresses a job by its URI instead. */
   readonly queue: Queue | undefined;
   /**
@@ -111,7 +111,9 @@ export function parseCall(
     operation,
     connection,
     document,
-    ...resolved,
+    queue: resolved.queue,
+    token: resolved.token,
+    tokenHash: resolved.tokenHash,
     box: target.box === true,
     template: groupOf(message, tags.job)?.attributes ?? [],
     language: languageOf(textOf(operation, "attributes-natural-language")),
@@ -227,14 +229,14 @@ function resolveTarget(
     });
     return undefined;
   }
-  const hash = target.token === undefined ? {} : { tokenHash: service.hashToken(target.token) };
-  const person = { proven: user, token: target.token, ...hash };
-  if (target.job !== undefined) return { queue: undefined, ...person };
+  const { token } = target;
+  const tokenHash = token === undefined ? undefined : service.hashToken(token);
+  if (target.job !== undefined) return { queue: undefined, proven: user, token, tokenHash };
   const queue =
     target.queue === undefined
       ? service.query({ name: "default-queue" })
       : service.query({ name: "queue-by-name", typed: target.queue });
-  return queue && { queue, ...person };
+  return queue && { queue, proven: user, token, tokenHash };
 }
 
 /** Says whether an attribute is there and all its values have one of the allowed tags. */

@@ -13,7 +13,6 @@ import {
   writev,
   writevSync,
 } from "node:fs";
-import { join } from "node:path";
 import { promisify } from "node:util";
 import type { JobId } from "../../domain/ids.ts";
 import { sumBy } from "../../domain/sum.ts";
@@ -25,7 +24,7 @@ export type Descriptor = number;
 
 export const jobSuffix = ".job";
 /** Path of a job's spool file. */
-export const jobFile = (directory: string, id: JobId): string => join(directory, id + jobSuffix);
+export const jobFile = (directory: string, id: JobId): string => `${directory}/${id}${jobSuffix}`;
 
 export const open: (path: string, flags: number | string) => Promise<Descriptor> = (path, flags) =>
   openWithMode(path, flags, 0o600);

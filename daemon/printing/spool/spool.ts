@@ -372,7 +372,7 @@ export class Spool {
 
   private path(id: JobId, kind: keyof typeof suffix): string {
     assert(/^[\w-]{1,64}$/.test(id), "a job's id is a file's name");
-    return join(this.directory, id + suffix[kind]);
+    return `${this.directory}/${id}${suffix[kind]}`;
   }
 }
 

@@ -75,8 +75,8 @@ export function createSubscriptions(
   job?: number,
 ): readonly Group[] {
   const { userAgent } = call.connection;
-  const target = { queue: queue.name, ...defined({ job, userAgent }) };
   const groups = groupsOf(call.message, tags.subscription).map((each) => {
+    const target = { queue: queue.name, ...defined({ job, userAgent }) };
     const request = parseSubscriptionRequest(each, target, call.language);
     const subscription =
       typeof request === "number"
