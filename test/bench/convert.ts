@@ -52,7 +52,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
     }
     const value = (pages * 1000) / ours;
     const bound = (pages * 1000) / alone;
-    const note = `bound: Ghostscript alone into a file, as nice as we are; the issue asks for 0.83 of it; best of ${runs}`;
+    const note = `bound: Ghostscript alone into a file, as nice as we are; 0.83 of it is required; best of ${runs}`;
     return [
       {
         name: "convert: PDF to PWG raster, 300 dpi",

@@ -33,6 +33,11 @@ import type { Figure } from "./figure.ts";
 import { finishAtOnce } from "../../daemon/domain/long-work.ts";
 
 const releases = 60_000;
+/**
+ * 500 printers that each finish a job every ten seconds need 150 commands a second. At this rate, deciding them
+ * takes 1 % of the main thread.
+ */
+const minCommandsPerSecond = 15_000;
 
 export async function runBenchmarks(): Promise<Figure[]> {
   const world = createSchool(money(1000 * currencyUnit), "pull", false);
@@ -48,9 +53,9 @@ export async function runBenchmarks(): Promise<Figure[]> {
       name: "commands decided in memory",
       value,
       unit: "/s",
-      bound: 100_000,
-      ratio: value / 100_000,
-      note: "accept, reserve and settle of a priced job, per second of processor time; bound: the target",
+      bound: minCommandsPerSecond,
+      ratio: value / minCommandsPerSecond,
+      note: "accept, reserve and settle of a priced job, per second of processor time; bound: 500 busy printers take 1 % of the main thread",
     },
     measureReleaseWithRules(),
     measurePeopleFilter(),

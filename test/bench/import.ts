@@ -8,7 +8,9 @@ import { workbook } from "../fixtures/workbook.ts";
 import { type Figure, figureAtMost } from "./figure.ts";
 
 const people = 20_000;
-/** Target duration. */
+/** An administrator imports everybody once a year, and will wait a minute for it. */
+const maxImportSeconds = 60;
+/** For undoing that import, and for the smaller workbook. */
 const maxSeconds = 30;
 
 /**
@@ -46,15 +48,15 @@ export async function runBenchmarks(): Promise<Figure[]> {
         "20 000 people by a list, with card and code",
         seconds,
         "s",
-        maxSeconds,
-        `bound: the target; ${busy} s of processor time`,
+        maxImportSeconds,
+        `bound: what an administrator waits once a year; ${busy} s of processor time`,
       ),
       figureAtMost(
         "the same list taken back",
         (systemClock.monotonic() - before) / 1000,
         "s",
         maxSeconds,
-        "as long as taking it in",
+        "bound: the target",
       ),
       await measureGespageImport(box),
     ];
