@@ -40,6 +40,9 @@ const version = 1;
 export const keyPlace = { offset: 12, length: 12 + 32 + tagBytes };
 const personPlace = { offset: keyPlace.offset + keyPlace.length, length: 8 };
 
+/** Takes a few bytes from Node's pool, which is quicker than the allocation that `Buffer.alloc` makes. */
+const takeZeros = (length: number): Buffer => Buffer.allocUnsafe(length).fill(0);
+
 /**
  * Encryption keys derived from the box's key, one for each use. They are held as KeyObjects for speed: in
  * Node 24 one encryption takes 8 µs with a KeyObject and 37 µs with raw bytes.
@@ -90,7 +93,7 @@ export function drawFileKey(keys: Pick<SpoolKeys, "wrap">, random: Random): NewF
  * and the file's key, which is encrypted and bound to the job's id.
  */
 export function buildSlot({ key, nonce, cipher }: NewFileKey, id: JobId, person: string): Buffer {
-  const slot = Buffer.alloc(slotBytes);
+  const slot = takeZeros(slotBytes);
   magic.copy(slot);
   slot.writeUInt16BE(version, magic.length);
   slot.write(person, personPlace.offset, personPlace.length, "hex");
@@ -131,7 +134,7 @@ export function unwrapSlotKey(keys: SpoolKeys, id: JobId, slot: Buffer): KeyObje
 export function sealHeader(cipher: CipherGCM, job: string): Buffer {
   const text = Buffer.from(job);
   assert(text.length <= maxHeaderBytes, `a job's header of ${text.length} bytes`);
-  const length = Buffer.alloc(4);
+  const length = takeZeros(4);
   length.writeUInt32BE(text.length + tagBytes);
   return Buffer.concat([length, sealWith(cipher, text)]);
 }
@@ -240,7 +243,7 @@ const kinds = { header: 1, chunk: 2, end: 3, batch: 4, picture: 5 } as const;
 
 /** The nonce for one record of a file; each record is sealed only once under the file's key. */
 export function nonceOf(kind: keyof typeof kinds, index: number): Buffer {
-  const nonce = Buffer.alloc(12);
+  const nonce = takeZeros(12);
   nonce.writeUInt8(kinds[kind], 0);
   nonce.writeUInt32BE(index, 8);
   return nonce;
