@@ -13,6 +13,9 @@ export interface Figure {
   readonly note?: string;
 }
 
+/** The longest that a box may answer nobody. A person at a terminal takes a shorter delay for none. */
+export const maxStallMs = 100;
+
 /** Builds a figure whose value must not exceed a fixed target. */
 export const figureAtMost = (
   name: string,

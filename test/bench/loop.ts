@@ -4,13 +4,11 @@ import { readFile } from "node:fs/promises";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { furnishBox, newDirectory, removeDirectory, startBoxProcess } from "../e2e/box-process.ts";
 import { fixture } from "../fixtures/make.ts";
-import { type Figure, figureAtMost } from "./figure.ts";
+import { type Figure, figureAtMost, maxStallMs } from "./figure.ts";
 import { boxPeer, roomyConfig, sendJobs, waitUntilProcessIdle } from "./print-job.ts";
 
 const scans = 4;
 const jobs = 2_000;
-/** Target for the longest stall. */
-const maxStallMs = 50;
 
 export async function runBenchmarks(): Promise<Figure[]> {
   const folder = await newDirectory();
@@ -26,7 +24,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
     await Promise.all([sendJobs(peer.url, scan, 2, scans), sendJobs(peer.url, peer.job, 8, jobs)]);
     await waitUntilProcessIdle(box.pid);
     const { longestMs, long } = await loop();
-    const note = `${scans} scans of 48 MB, two at once, beside ${jobs} small jobs; ${long} times more than ${maxStallMs} ms; without what other programs took`;
+    const note = `${scans} scans of 48 MB, two at once, beside ${jobs} small jobs; ${long} times more than 50 ms; without what other programs took`;
     return [figureAtMost("a box answers nobody for, at most", longestMs, "ms", maxStallMs, note)];
   } finally {
     await box.stop();

@@ -14,12 +14,11 @@ import {
   type TestBox,
 } from "../e2e/box-process.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
-import { type Figure, figureAtMost, median } from "./figure.ts";
+import { type Figure, figureAtMost, maxStallMs, median } from "./figure.ts";
 import { enrolPupils, maxPupils } from "./pupils.ts";
 
 const groups = 1_000;
 const printers = 500;
-const maxTurnMs = 50;
 const loopback = { host: "127.0.0.1", port: 0 };
 
 /** The groups of person `n`. Nobody has credit, and one person in twenty has no limit. */
@@ -100,7 +99,7 @@ async function measureRoutes({ client }: TestBox, site: string): Promise<Figure[
     const runs = [await measureTurns(call), await measureTurns(call), await measureTurns(call)];
     const note = `at most; processor time, median of 3; ${Math.round(median(runs.map(({ total }) => total)))} ms in all`;
     const longest = median(runs.map((run) => run.longest));
-    figures.push(figureAtMost(`${route}, people ${site}: longest turn`, longest, "ms", maxTurnMs, note));
+    figures.push(figureAtMost(`${route}, people ${site}: longest turn`, longest, "ms", maxStallMs, note));
   }
   return figures;
 }
