@@ -4,6 +4,9 @@ import { freemem, totalmem } from "node:os";
 
 export const mebibyte = 1024 * 1024;
 
+/** A box with less free memory spares it, at the cost of some speed. */
+export const tightBytes = 1024 * mebibyte;
+
 function readSystemFile(path: string): string | undefined {
   try {
     return readFileSync(path, "latin1");

@@ -2,7 +2,7 @@
 // fits. If memory runs out all the same, work is stopped and begun again. `docs/printing.md` has the rules.
 import { type Clock, systemClock } from "./clock.ts";
 import { Fault, isFault } from "./faults.ts";
-import { mebibyte, readFreeMemory } from "./free-memory.ts";
+import { mebibyte, readFreeMemory, tightBytes } from "./free-memory.ts";
 
 /** Somebody waits at a printer, somebody waits at a screen, or nobody waits. */
 const urgencies = ["printer", "screen", "background"] as const;
@@ -35,7 +35,6 @@ const minSmallTurns = 2;
 const reserveBytes = 128 * mebibyte;
 /** With less, the kernel reads the daemon's code from disk again and again, long before it kills anything. */
 const shortBytes = 64 * mebibyte;
-const tightBytes = 1024 * mebibyte;
 const checkEveryMs = 100;
 /** A thread's heap and what it hands to the daemon. */
 const threadBytes = 256 * mebibyte;

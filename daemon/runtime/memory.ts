@@ -3,6 +3,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { Clock } from "./clock.ts";
+import { readFreeMemory, tightBytes } from "./free-memory.ts";
 
 /** Resident memory of this process, in bytes. */
 export const memoryBytes = (): number => process.memoryUsage.rss();
@@ -13,6 +14,7 @@ export const memoryBytes = (): number => process.memoryUsage.rss();
  * trigger a collection. At 100 % the cost of collections drops to a fifth.
  */
 const growingPercent = 100;
+const tightGrowingPercent = 40;
 const heldGrowingPercent = 20;
 
 const shrinkEveryMs = 8_000;
@@ -27,7 +29,7 @@ let forcesCollections = true;
 
 /** Lets V8's heap grow further between two full collections. */
 export function growInLargeSteps(): void {
-  usualGrowingPercent = growingPercent;
+  usualGrowingPercent = readFreeMemory() < tightBytes ? tightGrowingPercent : growingPercent;
   if (holds === 0) setGrowth(2, usualGrowingPercent);
 }
 
