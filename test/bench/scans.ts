@@ -78,5 +78,5 @@ export async function scanAt(http: string, token: string, to = "folder"): Promis
       state?: string;
     };
     return state === "done" || undefined;
-  });
+  }, 600_000);
 }

@@ -5,9 +5,10 @@ import { dayMs } from "../../../daemon/domain/time-units.ts";
 import type { ScanView } from "../../../daemon/features/scans/routes.ts";
 import { systemClock as clock, dateOf } from "../../../daemon/runtime/clock.ts";
 import { mebibyte } from "../../../daemon/runtime/free-memory.ts";
+import { readSheetInWorker } from "../../../daemon/runtime/sheets/sheet-reader.ts";
 import { startEsclScanner } from "../../fakes/escl-scanner.ts";
 import { startFakePrinter } from "../../fakes/printer.ts";
-import { extractText, letterLines, scanSheet } from "../../fixtures/scanned-text.ts";
+import { letterLines, scanSheet } from "../../fixtures/scanned-text.ts";
 import { pollSlowly } from "../../vm/site.ts";
 import { median } from "../figure.ts";
 import { scanAt } from "../scans.ts";
@@ -66,8 +67,9 @@ async function fetchYearlyReport({ box }: MorningSite): Promise<void> {
       .toISOString()
       .slice(0, 10),
   );
-  const pdf = await box.download(`/api/v1/reports/users/file?as=pdf&from=${from}&to=${to}`);
-  assert.match(extractText(pdf, "-l", "2"), /Person \d+/);
+  const workbook = await box.download(`/api/v1/reports/users/file?as=xlsx&from=${from}&to=${to}`);
+  const rows = await readSheetInWorker([workbook], clock);
+  assert.ok(rows.length > people, `the report has ${rows.length} rows`);
 }
 
 /** Shows a card each second until `work` ends. */

@@ -344,3 +344,11 @@ test("a form's placeholder page passes no raw queue, and older boxes get a probl
   world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 3 }]]));
   assert.equal(release(), "document-for-program");
 });
+
+test("older boxes read of a document for which memory ran out that it is unreadable", () => {
+  const world = createWithQueue({});
+  const release = () => reserve(world, send(world, "document-out-of-memory", "application/pdf"));
+  assert.equal(release(), "document-out-of-memory");
+  world.apply(new Map([[keys.meta, { ...world.reader.get(keys.meta), level: 3 }]]));
+  assert.equal(release(), "document-unreadable");
+});

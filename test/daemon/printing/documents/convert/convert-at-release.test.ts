@@ -2,18 +2,22 @@
 // the pages that were priced.
 import assert from "node:assert/strict";
 import { createReadStream } from "node:fs";
+import { Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { after, test } from "node:test";
 import { packFacts, plainTicket } from "../../../../../daemon/domain/jobs/document.ts";
 import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { deliverAsPdf } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
+import { deliverAsPdf, keepLargePdfsOnDisk } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import type { Deliver } from "../../../../../daemon/printing/jobs/release.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { fixture } from "../../../../fixtures/make.ts";
+import { flatTree, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { inspectFixture, quietLog } from "../inspect/inspection-fixture.ts";
+import { createTestConversion } from "./conversion-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
 after(() => inspection.close());
@@ -86,4 +90,17 @@ test("a PostScript program that yields more pages than were priced is not printe
 }, async () => {
   await assert.rejects(deliverFixture("document-a4.ps", "a"), (error) => isFault(error, "data-damaged"));
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("onepage-a4.ps"))));
+});
+
+test("a large PDF waits for its printer on disk, and in memory only if the disk is full", async (t) => {
+  const document = pdfBytes({ objects: flatTree([" ".repeat(2_000_000)]) });
+  for (const keepFreeBytes of [0, Number.MAX_SAFE_INTEGER]) {
+    const toPdf = keepLargePdfsOnDisk(inspection.toPdf, (await createTestConversion(t, { keepFreeBytes })).keep);
+    const converted = await toPdf("application/pdf", () => Readable.from([document]), document.length);
+    assert.ok(!isRefusal(converted));
+    const { pdf } = converted;
+    assert.equal("read" in pdf, keepFreeBytes === 0);
+    assert.ok(document.equals("read" in pdf ? await buffer(pdf.read()) : pdf.slice(0, pdf.length)));
+    await pdf.close();
+  }
 });

@@ -2,10 +2,14 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, test } from "node:test";
+import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
+import { readPng } from "../../../../../daemon/printing/documents/convert/read-png.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { buildCalibrationPdf } from "../../../../../daemon/printing/printers/calibration.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { fixture } from "../../../../fixtures/make.ts";
+import { scanSheet } from "../../../../fixtures/scanned-text.ts";
+import { needs } from "../../../../setup/tools.ts";
 import { quietLog } from "./inspection-fixture.ts";
 
 const inspection = createInspection({ clock: systemClock, log: quietLog });
@@ -32,4 +36,15 @@ test("a missing page or a non-PDF gets no preview, and the next document still d
   assert.equal(await picture(buildCalibrationPdf(), 99), undefined);
   assert.equal(await picture(await readFile((await fixture("color.urf")).path), 1), undefined);
   assert.ok(await picture(buildCalibrationPdf(), 3));
+});
+
+test("the thumbnail of a large photo shows its colours in their places", { skip: needs("gs") }, async () => {
+  const photo = scanSheet([], { dpi: 250, size: [595, 842], before: "1 0 0 setrgbcolor 0 421 595 421 rectfill" });
+  let png: Uint8Array = new Uint8Array();
+  await inspection.inspect("image/jpeg", () => asSingleChunk(photo), photo.length, undefined, (made) => (png = made));
+  const thumbnail = await readPng(png);
+  assert.ok(!isRefusal(thumbnail));
+  const readColor = (y: number) => [0, 1, 2].map((i) => Math.round((thumbnail.rgb[(y * thumbnail.width + 100) * 3 + i] ?? 0) / 255));
+  assert.deepEqual(readColor(80), [1, 0, 0]);
+  assert.deepEqual(readColor(260), [1, 1, 1]);
 });
