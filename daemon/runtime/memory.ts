@@ -3,7 +3,7 @@
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import type { Clock } from "./clock.ts";
-import { readFreeMemory, tightBytes } from "./free-memory.ts";
+import { mebibyte, readFreeMemory, tightBytes } from "./free-memory.ts";
 
 /** Resident memory of this process, in bytes. */
 export const memoryBytes = (): number => process.memoryUsage.rss();
@@ -18,6 +18,9 @@ const tightGrowingPercent = 40;
 const heldGrowingPercent = 20;
 
 const shrinkEveryMs = 8_000;
+const maxIdleBufferBytes = 16 * mebibyte;
+/** A box that used less of a processor since the last look is quiet. */
+const quietShare = 0.05;
 
 type Collector = (options: { readonly type: "major" | "minor"; readonly execution: "sync" }) => void;
 
@@ -61,10 +64,19 @@ export function releaseStartupMemory(): void {
 /**
  * Runs a minor garbage collection periodically, which takes under 1 ms when idle. One busy second grows V8's
  * young generation by 30 MB, and V8 gives that memory back only after two collections with little activity.
+ * The buffers of a large document are freed only by a full collection, which a quiet box would never reach.
  */
 export function shrinkWhenQuiet(clock: Clock): () => void {
+  let leastBuffers = process.memoryUsage().arrayBuffers;
+  let usage = process.cpuUsage();
   const shrink = (): void => {
+    const isQuiet = process.cpuUsage(usage).user / 1000 < shrinkEveryMs * quietShare;
     collect("minor");
+    const { arrayBuffers } = process.memoryUsage();
+    const isSwollen = isQuiet && arrayBuffers > leastBuffers + maxIdleBufferBytes;
+    if (isSwollen) collect("major");
+    leastBuffers = isSwollen ? arrayBuffers : Math.min(leastBuffers, arrayBuffers);
+    usage = process.cpuUsage();
     stop = clock.after(shrinkEveryMs, shrink);
   };
   let stop = clock.after(shrinkEveryMs, shrink);

@@ -27,7 +27,7 @@ test("a print whose converter is killed twice stays held for free and says why; 
 
   await tapCard(box, "C0FFEE");
   await Promise.all([press("1##"), killGhostscript().then(killGhostscript)]);
-  console.log(await waitForScreen(box, /memory|mémoire/)); console.log(await box.client.call("GET /api/v1/terminals/{terminal}/screen", { params: { terminal: "hall" } }));
+  await waitForScreen(box, /memory|mémoire/);
   assert.deepEqual([printer.paper.length, await readBalance()], [0, 50_000]);
 
   const release = { params: { job: id }, body: { printer: "hall" }, once: "second-release" };

@@ -280,19 +280,29 @@ class RunningInspector implements Inspector {
       ...defined({ password, stamp, commands }),
     };
     this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
-    const stopped = Promise.race([resultReceived, this.gone]).then(
-      (): IteratorResult<Uint8Array> => ({ done: true, value: undefined }),
-    );
+    // A race of each piece with one lasting promise would keep all pieces in memory until that settles.
+    let isStopped = false;
+    let wake: ((nothing: undefined) => void) | undefined;
+    void Promise.race([resultReceived, this.gone]).then(() => {
+      isStopped = true;
+      wake?.(undefined);
+    });
+    const unlessStopped = <T>(step: Promise<T>): Promise<T | undefined> =>
+      new Promise((resolve, reject) => {
+        wake = resolve;
+        step.then(resolve, reject);
+        if (isStopped) resolve(undefined);
+      });
     try {
       for (;;) {
-        const { done, value } = await Promise.race([source.next(), stopped]);
-        if (done) break;
+        const next = await unlessStopped(source.next());
+        if (!next || next.done) break;
+        const { value } = next;
         this.#input.cork();
         this.#input.write(encodeFrameHeader(frameKinds.bytes, value.length));
         const hasRoom = this.#input.write(value);
         this.#input.uncork();
-        if (!hasRoom)
-          await Promise.race([new Promise((resolve) => this.#input.once("drain", resolve)), stopped]);
+        if (!hasRoom) await unlessStopped(new Promise((resolve) => this.#input.once("drain", resolve)));
       }
     } catch (error) {
       this.kill(); // reading the document failed, so the inspector process would wait for its end forever
