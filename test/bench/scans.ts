@@ -73,10 +73,14 @@ export async function scanAt(http: string, token: string, to = "folder"): Promis
     cookie,
   );
   if (!begun.ok) throw new Error(await begun.text());
-  await until("the scan to be sent", async () => {
-    const { state } = (await (await send("/api/v1/kiosk/scan", { act: "send" }, cookie, "PUT")).json()) as {
-      state?: string;
-    };
-    return state === "done" || undefined;
-  }, 600_000);
+  await until(
+    "the scan to be sent",
+    async () => {
+      const { state } = (await (await send("/api/v1/kiosk/scan", { act: "send" }, cookie, "PUT")).json()) as {
+        state?: string;
+      };
+      return state === "done" || undefined;
+    },
+    600_000,
+  );
 }

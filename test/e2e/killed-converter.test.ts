@@ -10,7 +10,9 @@ import { fetchHeldJobs, startHallInOwnProcess, tapCard, waitForEndedJobs, waitFo
 /** Enough for the test to find Ghostscript at work. */
 const pages = 60;
 
-test("a print whose converter is killed twice stays held for free and says why; killed once, it prints", { skip: needs("gs") }, async (t) => {
+test("a print whose converter is killed twice stays held for free and says why; killed once, it prints", {
+  skip: needs("gs"),
+}, async (t) => {
   const { box, printer } = await startHallInOwnProcess(t, { printer: { formats: ["image/pwg-raster"] } });
   const killed = new Set<number>();
   const killGhostscript = async (): Promise<void> => {
@@ -20,8 +22,13 @@ test("a print whose converter is killed twice stays held for free and says why; 
     killed.add(pid);
     process.kill(pid, "SIGKILL");
   };
-  const press = (keys: string) => box.client.call("POST /api/v1/terminals/{terminal}/keys", { params: { terminal: "hall" }, body: { keys } });
-  const readBalance = async () => (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).balance;
+  const press = (keys: string) =>
+    box.client.call("POST /api/v1/terminals/{terminal}/keys", {
+      params: { terminal: "hall" },
+      body: { keys },
+    });
+  const readBalance = async () =>
+    (await box.client.call("GET /api/v1/users/{login}", { params: { login: "amelie" } })).balance;
   await printJob(box.ready.ipp, pdfBytes({ objects: flatTree(Array(pages).fill("100 100 200 20 re f")) }));
   const { id } = await until("the price", async () => (await fetchHeldJobs(box)).find(({ price }) => price));
 

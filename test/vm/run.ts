@@ -127,7 +127,13 @@ const plugged = new Set(values.kept === undefined ? [] : [keyboardReader, coinAd
 if (image.endsWith("-touch.img")) plugged.add("usb-tablet,bus=xhci.0");
 const start = async (more: readonly string[] = []): Promise<Machine> => {
   const machine = await Machine.start(
-    { folder, devices: [...devices, ...more], plugged, memory: values.memory, hasTpm: keyPlace === undefined },
+    {
+      folder,
+      devices: [...devices, ...more],
+      plugged,
+      memory: values.memory,
+      hasTpm: keyPlace === undefined,
+    },
     ports,
   );
   machines.push(machine);

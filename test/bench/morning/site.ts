@@ -105,7 +105,9 @@ export async function sendDocument(
   await printJob(queue, Readable.from([document]), "person0", title, [], "application/octet-stream");
   return pollSlowly(`the pages of ${title}`, async () => {
     const { jobs } = await box.sendRequest<{ jobs: ListedJob[] }>("GET /api/v1/jobs?held=true");
-    return jobs.find((job) => job.title === title && (job.impressions || job.problem?.startsWith("document-")));
+    return jobs.find(
+      (job) => job.title === title && (job.impressions || job.problem?.startsWith("document-")),
+    );
   });
 }
 

@@ -8,7 +8,10 @@ import { after, test } from "node:test";
 import { packFacts, plainTicket } from "../../../../../daemon/domain/jobs/document.ts";
 import type { Evidence } from "../../../../../daemon/domain/jobs/page-count-evidence.ts";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
-import { deliverAsPdf, keepLargePdfsOnDisk } from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
+import {
+  deliverAsPdf,
+  keepLargePdfsOnDisk,
+} from "../../../../../daemon/printing/documents/convert/convert-at-release.ts";
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import type { Deliver } from "../../../../../daemon/printing/jobs/release.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
@@ -95,7 +98,10 @@ test("a PostScript program that yields more pages than were priced is not printe
 test("a large PDF waits for its printer on disk, and in memory only if the disk is full", async (t) => {
   const document = pdfBytes({ objects: flatTree([" ".repeat(2_000_000)]) });
   for (const keepFreeBytes of [0, Number.MAX_SAFE_INTEGER]) {
-    const toPdf = keepLargePdfsOnDisk(inspection.toPdf, (await createTestConversion(t, { keepFreeBytes })).keep);
+    const toPdf = keepLargePdfsOnDisk(
+      inspection.toPdf,
+      (await createTestConversion(t, { keepFreeBytes })).keep,
+    );
     const converted = await toPdf("application/pdf", () => Readable.from([document]), document.length);
     assert.ok(!isRefusal(converted));
     const { pdf } = converted;

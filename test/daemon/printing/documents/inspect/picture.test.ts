@@ -39,12 +39,23 @@ test("a missing page or a non-PDF gets no preview, and the next document still d
 });
 
 test("the thumbnail of a large photo shows its colours in their places", { skip: needs("gs") }, async () => {
-  const photo = scanSheet([], { dpi: 250, size: [595, 842], before: "1 0 0 setrgbcolor 0 421 595 421 rectfill" });
+  const photo = scanSheet([], {
+    dpi: 250,
+    size: [595, 842],
+    before: "1 0 0 setrgbcolor 0 421 595 421 rectfill",
+  });
   let png: Uint8Array = new Uint8Array();
-  await inspection.inspect("image/jpeg", () => asSingleChunk(photo), photo.length, undefined, (made) => (png = made));
+  await inspection.inspect(
+    "image/jpeg",
+    () => asSingleChunk(photo),
+    photo.length,
+    undefined,
+    (made) => (png = made),
+  );
   const thumbnail = await readPng(png);
   assert.ok(!isRefusal(thumbnail));
-  const readColor = (y: number) => [0, 1, 2].map((i) => Math.round((thumbnail.rgb[(y * thumbnail.width + 100) * 3 + i] ?? 0) / 255));
+  const readColor = (y: number) =>
+    [0, 1, 2].map((i) => Math.round((thumbnail.rgb[(y * thumbnail.width + 100) * 3 + i] ?? 0) / 255));
   assert.deepEqual(readColor(80), [1, 0, 0]);
   assert.deepEqual(readColor(260), [1, 1, 1]);
 });
