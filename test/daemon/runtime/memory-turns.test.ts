@@ -1,7 +1,7 @@
 // Tests which work on documents runs, waits or is stopped for a given amount of free memory.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setImmediate as settle } from "node:timers/promises";
+import { yieldToEventLoop } from "../../../daemon/runtime/event-loop.ts";
 import { mebibyte, readGroupUsage } from "../../../daemon/runtime/free-memory.ts";
 import { MemoryTurns, maxThreadTurnMs, type Urgency } from "../../../daemon/runtime/memory-turns.ts";
 import { ManualClock } from "../../fakes/clock.ts";
@@ -19,7 +19,7 @@ function startBox(freeMebibytes: number) {
       }).finally(() => running.delete(name)),
     );
   const expectRunning = async (...names: string[]): Promise<void> => {
-    await settle();
+    await yieldToEventLoop();
     assert.deepEqual([...running.keys()].sort(), names.sort());
   };
   return { clock, memory, turns, begin, expectRunning, end: (name: string) => running.get(name)?.() };
