@@ -200,6 +200,12 @@ export function createInspection(options: InspectionOptions): Inspection {
     return refuse("document-unreadable");
   };
 
+  const refuseForMemory = (error: unknown): Refusal => {
+    if (!isFault(error, "out-of-memory")) throw error;
+    log.warn("memory ran out twice for a document", { error });
+    return refuse("document-out-of-memory");
+  };
+
   const convert = async (task: SizedTask, signal: AbortSignal) => {
     let converted: HeldDocument | undefined;
     const pdf = () => {
@@ -276,11 +282,6 @@ const sizeTask = (format: DocumentFormat, open: InspectionTask["open"], heldByte
   open,
   bytes: estimateInspection(format, heldBytes),
 });
-
-function refuseForMemory(error: unknown): Refusal {
-  if (isFault(error, "out-of-memory")) return refuse("document-out-of-memory");
-  throw error;
-}
 
 /**
  * The formats (rasters and PCL) that are inspected as their bytes arrive, without holding the whole document
