@@ -168,7 +168,7 @@ test("a cluster of PCs and ARM boards is updated whole by two uploads to one box
   assert.deepEqual(await site.finish("b"), ["a"]);
   assert.deepEqual(await site.finish("a"), ["c"]);
   assert.deepEqual(await site.finish("c"), []);
-  assert.equal(site.world.get(keys.rollout)?.state, "done");
+  assert.partialDeepStrictEqual(site.world.get(keys.rollout), { state: "done" });
 });
 
 test("a cut, unsigned, older or malformed file begins no rollout", async (t) => {
