@@ -153,7 +153,7 @@ test("starting a school year needs a second administrator's approval, and can be
   const window = await consoleOn("/admin/security");
   const page = window.page;
   const pictures = picturesIn(window);
-  await page.getByLabel("Personnes au-delà de").fill("2");
+  await page.getByLabel("Personnes modifiables sans accord").fill("2");
   await page.getByRole("button", { name: "Enregistrer les limites" }).click();
   await page.getByRole("link", { name: "Voir les demandes" }).click();
   await page.getByText("Rien à approuver.").waitFor();

@@ -9,6 +9,7 @@ const periodsOn = (today: string): string[] =>
 test("on 31 August the three terms cover the school year without a gap", () => {
   assert.deepEqual(periodsOn("2026-08-31"), [
     "month 2026-08-01 2026-08-31",
+    "last-month 2026-07-01 2026-07-31",
     "term-1 2025-09-01 2025-12-31",
     "term-2 2026-01-01 2026-03-31",
     "term-3 2026-04-01 2026-08-31",
@@ -20,6 +21,7 @@ test("on 31 August the three terms cover the school year without a gap", () => {
 test("on 1 September reports offer the new school year, with its first term only", () => {
   assert.deepEqual(periodsOn("2026-09-01"), [
     "month 2026-09-01 2026-09-01",
+    "last-month 2026-08-01 2026-08-31",
     "term-1 2026-09-01 2026-09-01",
     "school-year 2026-09-01 2026-09-01",
     "calendar-year 2026-01-01 2026-09-01",
@@ -36,7 +38,7 @@ test("the report of a running term ends today", () => {
 test("reports offer a university's semesters, and a library's year only once", () => {
   const startsOf = (yearStarts: string, second: string): string[] =>
     listPeriodPresets("2027-03-10", { yearStarts, terms: [yearStarts, second] })
-      .slice(1)
+      .slice(2)
       .map(({ from }) => from);
   assert.deepEqual(startsOf("09-01", "02-01"), ["2026-09-01", "2027-02-01", "2026-09-01", "2027-01-01"]);
   assert.deepEqual(startsOf("01-01", "07-01"), ["2027-01-01", "2027-01-01"]);

@@ -14,7 +14,7 @@ import type { HelpAddress } from "../help/chapters.ts";
 import { backupPages } from "./backup/pages.tsx";
 import { boxRecords, clusterPages, statusPages } from "./cluster/pages.tsx";
 import { devicePages } from "./devices/pages.tsx";
-import { ledgerPages, refundPages } from "./credit/pages.tsx";
+import { ledgerPages, refundPages, vatPages } from "./credit/pages.tsx";
 import { directoryPages } from "./directories/pages.tsx";
 import { homePages } from "./home/pages.tsx";
 import { apiPages, approvalPages } from "./integrations/pages.tsx";
@@ -37,7 +37,7 @@ import { signInPages } from "./sign-in/pages.tsx";
 import { aboutPages, logPages, servicePages } from "./diagnosis/pages.tsx";
 import { advancedPages, establishmentPages, securityPages } from "./settings/pages.tsx";
 import { listPages } from "./lists/pages.tsx";
-import { tillPages } from "./tills/pages.tsx";
+import { closingPages, tillPages } from "./tills/pages.tsx";
 import { voucherPages } from "./vouchers/pages.tsx";
 
 /** An entry of the main menu. Its tabs are shown above each of its pages. */
@@ -93,12 +93,12 @@ const menu: readonly MenuHead[] = [
     key: "menu.money",
     Icon: IconCurrencyEuro,
     tabs: [
-      { key: "admin.page.cash-desk", topic: "cash-desk", segments: tillPages },
+      { key: "admin.page.cash-desk", topic: "cash-desk", segments: tillPages, linked: closingPages },
       { key: "menu.prices", segments: pricePages },
       { key: "admin.page.budgets", topic: "budgets", segments: budgetPages },
       { key: "menu.payments", topic: "payments", segments: [...paymentPages, ...refundPages] },
       { key: "admin.page.vouchers", topic: "vouchers", segments: voucherPages },
-      { key: "admin.page.ledger", segments: [...closedMonthPages, ...ledgerPages] },
+      { key: "admin.page.ledger", segments: [...closedMonthPages, ...ledgerPages], linked: vatPages },
     ],
   },
   { key: "menu.reports", Icon: IconChartLine, tabs: reportEntries },

@@ -75,9 +75,10 @@ export function toStatementCsv(
     balance,
     means,
     origin,
+    purpose,
   }: MyStatementRow): Cell[] => [
     date(at),
-    say(movementLabelOf({ kind, amount, means, origin })),
+    say(movementLabelOf({ kind, amount, means, origin, purpose })),
     title,
     printerName(printer),
     lines.reduce((sum, line) => sum + line.impressions, 0),

@@ -41,8 +41,8 @@ interface Shorthands<Row> {
   readonly amount?: (row: Row) => number | undefined;
   /** Shows the text as a status badge. */
   readonly tone?: (row: Row) => Tone;
-  /** Shows the text as a link to this address. */
-  readonly link?: (row: Row) => string;
+  /** Shows the text as a link to this address, if the row has one. */
+  readonly link?: (row: Row) => string | undefined;
 }
 
 /** A column as a page declares it. Without `text`, `amount` or `act`, it shows the row's field named `key`. */
@@ -80,11 +80,16 @@ export function completeColumn<Row>({ money }: Words, column: Column<Row>): Full
     return {
       ...column,
       text,
-      show: (row) => (
-        <Anchor component={Link} href={link(row)} fw={550}>
-          {text(row)}
-        </Anchor>
-      ),
+      show: (row) => {
+        const href = link(row);
+        return href ? (
+          <Anchor component={Link} href={href} fw={550}>
+            {text(row)}
+          </Anchor>
+        ) : (
+          text(row)
+        );
+      },
     };
   return { ...column, text };
 }

@@ -6,6 +6,7 @@ import type { PersonCredit } from "../../state/queries/money/credit.ts";
 import { type Language, say } from "../../words/index.ts";
 import { suspenseAccount } from "../../domain/ids.ts";
 import { describeStoredReason } from "../../words/stored-reason.ts";
+import { purposeOf } from "../../domain/money/credit-origin.ts";
 
 /**
  * Returns the reason to show for a money movement in the ledger. That is the reason that somebody typed, or
@@ -19,9 +20,7 @@ export function describeMovementReason(language: Language, row: MoneyRow): strin
     return (own?.amount ?? 0) < 0
       ? say(language, "entry.write-off-undone")
       : say(language, "entry.written-off", { reason: reason ?? "" });
-  // A dispenser books a card's price as a correction, under a command id of its own.
-  if (kind === "adjustment" && row.by.kind === "box" && row.id.startsWith("card."))
-    return `${say(language, "entry.card-sale")} · ${reason ?? ""}`;
+  if (purposeOf(row) === "card-sale") return `${say(language, "entry.card-sale")} · ${reason ?? ""}`;
   if (row.reason !== undefined) return describeStoredReason(language, row.reason);
   if (reason !== undefined || kind !== "adjustment" || !grants) return reason;
   return say(language, (own?.amount ?? 0) < 0 ? "entry.grant-ended" : "entry.grant");

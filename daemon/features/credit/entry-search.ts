@@ -2,7 +2,7 @@
 
 import type { Entry } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
-import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
+import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
 import type { MoneyRow } from "../../domain/money/ledger.ts";
 import type { Call } from "../../http/handler.ts";
@@ -33,6 +33,7 @@ function toEntryView(language: Language, { seq, row }: Entry): EntryView {
       job: row.job,
       purse: row.purse,
       origin: unpaidOriginOf(row),
+      purpose: purposeOf(row),
     }),
   };
 }

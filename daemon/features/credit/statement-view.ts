@@ -1,7 +1,7 @@
 // Presents rows of the ledger as the statement of one account.
 
 import type { Core } from "../../core.ts";
-import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
+import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
 import type { AccountId, BoxId, JobId } from "../../domain/ids.ts";
 import { type MoneyRow, movementOfRow } from "../../domain/money/ledger.ts";
@@ -36,6 +36,7 @@ export const toStatementRows = (
           means: row.means,
           job: row.job,
           origin: unpaidOriginOf(row),
+          purpose: purposeOf(row),
         }),
       })),
   );

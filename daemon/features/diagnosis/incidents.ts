@@ -11,6 +11,7 @@ import { isIncident, judgeEnding, topicOf } from "./incident-ending.ts";
 import { mailEndOfOutage, mailOutage, readMailedOutage } from "./outage-mail.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
+import { explainFinding } from "./explanation.ts";
 
 const checkIntervalMs = 30_000;
 /** How long a change must last before it is reported. */
@@ -128,7 +129,8 @@ async function collectFindings(context: DiagnosisContext) {
     const own = (await checkBox(context, language)).map((each) => nameThisBox(context, each, language));
     findings = [...(await checkSite(context, language)), ...own];
     for (const finding of findings.filter(isIncident)) {
-      const { sentence, remedy } = finding;
+      const { sentence } = finding;
+      const remedy = explainFinding(language, finding);
       const id = identifyFinding(finding);
       urgent.set(id, { ...urgent.get(id), [language]: { sentence, remedy } });
     }

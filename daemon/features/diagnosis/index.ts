@@ -23,6 +23,7 @@ import { connectOtherBoxes } from "./other-boxes.ts";
 import { readOutageMailState } from "./outage-mail.ts";
 import { gatherForOtherBox } from "./support-bundle.ts";
 
+export { explainFinding } from "./explanation.ts";
 export { isGrave } from "./gravity.ts";
 export { isLargeSite, largeSiteCacheMs, listFindings, listHeadlineFindings } from "./findings.ts";
 export { handlers } from "./handlers.ts";

@@ -7,11 +7,11 @@ import { hasPermission, type Permission } from "../../domain/access/role-permiss
 import type { User } from "../../domain/people/user.ts";
 import { restrictToScope } from "../../http/operator-scope.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
-import { fill, isKey, type Language, say } from "../../words/say.ts";
+import type { Language } from "../../words/say.ts";
 import { listEndingLeases } from "../leases/index.ts";
 import { countWaitingJobs, listCurrentAlerts } from "../printers/index.ts";
 import { listOpenShortages } from "../tills/index.ts";
-import { isGrave, isLargeSite, largeSiteCacheMs, listFindings } from "../diagnosis/index.ts";
+import { explainFinding, isGrave, isLargeSite, largeSiteCacheMs, listFindings } from "../diagnosis/index.ts";
 import type { InboxQuery, InboxView, TaskView } from "./routes.ts";
 import type { FindingView } from "../diagnosis/routes.ts";
 import type { HomeContext } from "./service.ts";
@@ -91,21 +91,6 @@ async function listFindingTasks(context: HomeContext, language: Language, printe
   return (await listFindings(context, language, "recent"))
     .filter((finding) => !isShown(finding))
     .map((finding) => ({ kind: "finding", finding, why: explainFinding(language, finding) }));
-}
-
-const shellCommand = /\b(quoin|apt|np[mx]|chmod|\w+ctl) [a-z]| --?[a-z]/;
-
-/**
- * Explains a finding for the console's inbox. Remedies are written for `quoin doctor`, so one that contains a
- * shell command is replaced by a sentence for the console.
- */
-export function explainFinding(
-  language: Language,
-  { code, remedy }: Pick<FindingView, "code" | "remedy">,
-): string {
-  const key = `home.why.${code}`;
-  if (isKey(key)) return fill(language, key, {});
-  return shellCommand.test(remedy) ? say(language, "home.why.machine") : remedy;
 }
 
 async function listBlocked({ accounting }: HomeContext): Promise<Tasks> {

@@ -213,6 +213,7 @@ export function buildCommonJobFields(core: Core, job: Job): Omit<JobView, "held"
     ...toPartField(job.id),
     ...boxLabelOf(core, job.spoolBox),
     queue: job.queue,
+    ...defined({ queueTitle: core.accounting.query({ name: "queue", queue: job.queue })?.title }),
     title: isUnowned(job) ? "" : job.title,
     state: job.state,
     reasons: [...job.reasons],

@@ -72,15 +72,15 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
 
   // Printers: their settings, capabilities, test pages and page-count calibration.
 
-  "GET /api/v1/printers": async (context) => ({
+  "GET /api/v1/printers": async (context, { language }) => ({
     printers: await mapInTurns(context.accounting.query({ name: "printers" }), (printer) =>
-      buildPrinterView(context, printer),
+      buildPrinterView(context, printer, language),
     ),
   }),
 
-  "GET /api/v1/printer-states": (context, { query }) => {
+  "GET /api/v1/printer-states": (context, { query, language }) => {
     const { printers, ...counts } = pickWorstPrinters(context, query.limit);
-    return { printers: printers.map((printer) => buildPrinterView(context, printer)), ...counts };
+    return { printers: printers.map((printer) => buildPrinterView(context, printer, language)), ...counts };
   },
 
   "GET /api/v1/printers/{printer}/history": (context, { params, query }) => {

@@ -36,7 +36,11 @@ function printerOptionsView(printer: Capabilities): Pick<PrinterView, "finishes"
 
 const omitSnmpKeys = ({ keys: _, ...reader }: SnmpReader): Omit<SnmpReader, "keys"> => reader;
 
-export function buildPrinterView(context: PrintersContext, printer: Printer): PrinterView {
+export function buildPrinterView(
+  context: PrintersContext,
+  printer: Printer,
+  language: Language = context.config.language,
+): PrinterView {
   const { capabilities, evidence, countsNothing, snmp, identity, formerModel } = printer;
   const condition = context.printers.condition(printer.name);
   const alerts = listCurrentAlerts(context, printer.name);
@@ -65,7 +69,7 @@ export function buildPrinterView(context: PrintersContext, printer: Printer): Pr
       ? {
           ...(capabilities.makeModel === ""
             ? {}
-            : { makeModel: nameModel(context.config.language, capabilities.makeModel) }),
+            : { makeModel: nameModel(language, capabilities.makeModel) }),
           formats: [...capabilities.formats],
           color: capabilities.color,
           ...defined({ colorUnknown: capabilities.colorUnknown }),

@@ -3,7 +3,7 @@
 import type { CloudAccess } from "../../domain/jobs/cloud.ts";
 import { userAccount } from "../../domain/ids.ts";
 import type { Job } from "../../domain/jobs/job.ts";
-import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
+import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
 import {
   endOfJob,
   isMoneyRow,
@@ -419,7 +419,7 @@ const style = `body{font:15px/1.5 system-ui,sans-serif;max-width:1000px;margin:3
 table{border-collapse:collapse;width:100%}td,th{text-align:left;padding:4px 12px 4px 0;border-bottom:1px solid #e4ded4;overflow-wrap:anywhere;vertical-align:top}`;
 
 function labelOf(row: MoneyRow) {
-  const origin = unpaidOriginOf(row);
-  if (origin) return `money.${origin}` as const;
+  const label = unpaidOriginOf(row) ?? purposeOf(row);
+  if (label) return `money.${label}` as const;
   return row.kind === "charge" ? "privacy.file.charge" : (`timeline.state.${row.kind}` as const);
 }

@@ -16,6 +16,7 @@ export const privacy: Translation<typeof english> = {
   "privacy.backups": "Sauvegardes",
   "privacy.backups.hint": "Les plus anciennes ne comptent plus. Supprimez aussi vos copies.",
   "privacy.days": "jours",
+  "privacy.for-years": { one: "{n} an", other: "{n} ans" },
   "privacy.for-days": { one: "{n} jour", other: "{n} jours" },
   "privacy.leavers": "Personnes parties, sans crédit",
   "privacy.leavers.kept": "comme l'historique, 90 jours au moins",

@@ -3,7 +3,7 @@
 
 import type { TimelineQuery, TimelineRow } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
-import { unpaidOriginOf } from "../../domain/money/credit-origin.ts";
+import { purposeOf, unpaidOriginOf } from "../../domain/money/credit-origin.ts";
 import { defined } from "../../domain/defined.ts";
 import { type JobId, userAccount } from "../../domain/ids.ts";
 import { defaultDeletionReason, isHeld, type Job } from "../../domain/jobs/job.ts";
@@ -252,6 +252,11 @@ function buildMoneyEntry(user: User, row: MoneyRow, language: Language): Timelin
     state: kind === "charge" || (kind === "top-up" && amount < 0) ? "adjustment" : kind,
     amount,
     ...buildActorField(user, by),
-    ...defined({ job, sentence: describeMovementReason(language, row), origin: unpaidOriginOf(row) }),
+    ...defined({
+      job,
+      sentence: describeMovementReason(language, row),
+      origin: unpaidOriginOf(row),
+      purpose: purposeOf(row),
+    }),
   };
 }

@@ -1,6 +1,6 @@
 // Schema of one entry in a person's timeline.
 import { z } from "zod";
-import { unpaidOrigins } from "../../domain/money/credit-origin.ts";
+import { adjustmentPurposes, unpaidOrigins } from "../../domain/money/credit-origin.ts";
 import { copierServices } from "../../domain/printers/copier.ts";
 import { timelineStates } from "../../domain/money/ledger.ts";
 import { moneyOut, time } from "./shapes.ts";
@@ -14,6 +14,8 @@ export const timelineEntry = z
     state: timelineState,
     /** Set if the row moves free credit, or a balance from another product. */
     origin: z.enum(unpaidOrigins).exactOptional(),
+    /** Set for an adjustment that corrects nothing. */
+    purpose: z.enum(adjustmentPurposes).exactOptional(),
     /** Set if the job was done at a copier rather than printed. */
     service: z.enum(copierServices).exactOptional(),
     job: z.string().exactOptional(),

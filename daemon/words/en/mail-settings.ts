@@ -85,13 +85,13 @@ export const mailSettings = {
     what: "IMAP server of the mailbox where these emails arrive. Empty: none.",
   },
   "mailToPrint.port": {
-    label: "Port of that mailbox",
+    label: "Mailbox port",
     what: "993 with TLS, 143 with STARTTLS or without encryption.",
   },
   "mailToPrint.encryption": {
-    label: "Encryption of that mailbox",
+    label: "Mailbox encryption",
     what: "Without encryption, emails can be read on the way.",
   },
-  "mailToPrint.user": { label: "Account of that mailbox", what: "The login at the mail server." },
-  "mailToPrint.password": { label: "Password of that mailbox", what: "The password of that account." },
+  "mailToPrint.user": { label: "Mailbox account", what: "The login at the mail server." },
+  "mailToPrint.password": { label: "Mailbox password", what: "The password of that account." },
 };

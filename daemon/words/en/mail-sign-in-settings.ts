@@ -6,7 +6,7 @@ export const mailSignInSettings = {
   "mail.signIn": { label: "Sign-in at the mail server", what },
   "mail.second.signIn": { label: "Sign-in at the second server", what },
   "mail.third.signIn": { label: "Sign-in at the third server", what },
-  "mailToPrint.signIn": { label: "Sign-in at that mailbox", what },
+  "mailToPrint.signIn": { label: "Mailbox sign-in", what },
   "mail.oauth.provider": { label: "Mail provider", what: "Used where the sign-in is OAuth." },
   "mail.oauth.tenant": { label: "Directory (tenant) ID", what: "For Microsoft only." },
   "mail.oauth.clientId": { label: "Application (client) ID", what: "For Microsoft only." },

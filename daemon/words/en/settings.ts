@@ -85,7 +85,7 @@ export const settings = {
   },
   "visits.keepHours": {
     label: "Their documents are kept for",
-    what: "With a day, people can send from home. Codes get longer. Visits under way keep their end.",
+    what: "With a day, people can send from home. Codes get longer. A change applies to new visitors only.",
   },
   "visits.queue": { label: "Queue of their documents", what: "Empty: the default queue." },
   "visits.group": { label: "Their group", what: "For their prices. Empty: none." },
@@ -148,11 +148,17 @@ export const settings = {
     label: "Time for one document",
     what: "A document that takes longer can't be printed.",
   },
-  "messages.printed": { label: "Job printed", what: "Default notification." },
-  "messages.refunded": { label: "Job interrupted", what: "Default notification." },
-  "messages.expired": { label: "Job expired", what: "Default notification." },
-  "messages.creditLow": { label: "Low credit", what: "Default notification." },
-  "messages.refused": { label: "Document refused", what: "Default notification." },
+  "messages.printed": { label: "Job printed", what: "Tells people that their document has printed." },
+  "messages.refunded": {
+    label: "Job interrupted",
+    what: "Tells people that a print stopped and was refunded.",
+  },
+  "messages.expired": {
+    label: "Job expired",
+    what: "Tells people that an uncollected document was deleted.",
+  },
+  "messages.creditLow": { label: "Low credit", what: "Tells people that their credit is running out." },
+  "messages.refused": { label: "Document refused", what: "Tells people that their document was refused." },
   "messages.lowCreditHundredths": { label: "Credit is low below", what: "In cents." },
   "paper.sheetsPerTree": {
     label: "Sheets per tree",

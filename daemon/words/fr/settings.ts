@@ -111,7 +111,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "visits.keepHours": {
     label: "Durée de garde de leurs documents",
-    what: "Un jour permet d'envoyer de chez soi. Les codes s'allongent. Les visites en cours gardent leur fin.",
+    what: "Un jour permet d'envoyer de chez soi. Les codes s'allongent. Ne vaut que pour les prochains visiteurs.",
   },
   "visits.queue": {
     label: "File de leurs documents",
@@ -206,15 +206,18 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "messages.printed": {
     label: "Impression terminée",
-    what: "Notification par défaut.",
+    what: "Prévient chacun quand son document est imprimé.",
   },
-  "messages.refunded": { label: "Arrêt en route", what: "Notification par défaut." },
+  "messages.refunded": {
+    label: "Arrêt en route",
+    what: "Prévient chacun quand son impression est interrompue et remboursée.",
+  },
   "messages.expired": {
     label: "Document oublié",
-    what: "Notification par défaut.",
+    what: "Prévient chacun quand son document oublié est supprimé.",
   },
-  "messages.creditLow": { label: "Crédit bas", what: "Notification par défaut." },
-  "messages.refused": { label: "Document refusé", what: "Notification par défaut." },
+  "messages.creditLow": { label: "Crédit bas", what: "Prévient chacun quand son crédit s'épuise." },
+  "messages.refused": { label: "Document refusé", what: "Prévient chacun quand son document est refusé." },
   "messages.lowCreditHundredths": { label: "Seuil du crédit bas", what: "En centimes." },
   "paper.sheetsPerTree": {
     label: "Feuilles d'un arbre",

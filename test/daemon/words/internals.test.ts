@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { actorOfKey } from "../../../daemon/domain/access/api-key.ts";
 import { programActorNames } from "../../../daemon/domain/access/role-permissions.ts";
 import { badInput, type Refusal } from "../../../daemon/domain/refusal.ts";
-import { explainFinding } from "../../../daemon/features/home/inbox.ts";
+import { explainFinding } from "../../../daemon/features/diagnosis/explanation.ts";
 import { refusalProblem, refuseFields } from "../../../daemon/http/error-responses.ts";
 import { nameActor } from "../../../daemon/words/actors.ts";
 import { catalogueOf } from "../../../daemon/words/catalogues.ts";

@@ -21,6 +21,7 @@ import { useWords, useZone, type Words } from "../../shared/words.tsx";
 import { fetchAllPages, usePages } from "../parts/paging.ts";
 import { accountUrl, endedJobUrl } from "../parts/urls.ts";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { movementLabelOf } from "../../../daemon/words/movement-label.ts";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
 const pageSize = 100;
@@ -133,15 +134,8 @@ function buildColumns({ say, money, date, language }: Words): Column<EntryView>[
     {
       key: "kind",
       head: say("admin.statement.kind"),
-      text: ({ kind, origin }) => say(`money.${origin ?? kind}`),
-      show: ({ kind, origin, job }) =>
-        job === undefined ? (
-          <Text>{say(`money.${origin ?? kind}`)}</Text>
-        ) : (
-          <Anchor component={Link} href={endedJobUrl(job)}>
-            {say(`money.${kind}`)}
-          </Anchor>
-        ),
+      text: (entry) => say(movementLabelOf(entry)),
+      link: ({ job }) => job && endedJobUrl(job),
     },
     {
       key: "reason",

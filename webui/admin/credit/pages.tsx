@@ -53,6 +53,9 @@ export const ledgerPages: readonly ConsolePage[] = [
     ],
     Page: lazySection(() => import("./ledger.tsx").then((file) => file.LedgerPage)),
   },
+];
+
+export const vatPages: readonly ConsolePage[] = [
   {
     at: "/admin/vat",
     title: "admin.page.vat",

@@ -85,12 +85,13 @@ function Services() {
   );
 }
 
-function OffLine({ service: { name } }: { readonly service: ServiceView }) {
+function OffLine({ service: { name, lacks } }: { readonly service: ServiceView }) {
   const { say } = useWords();
   const { Icon, at, turnOnAt = at } = servicePlaces[name];
+  const off = name === "vouchers" ? "no-vouchers" : "off";
   return (
-    <QuietLine Icon={Icon} title={say(`service.${name}`)} what={say(`service.${name}.what`)}>
-      <Text size="sm">{say("service.state.off")}</Text>
+    <QuietLine Icon={Icon} title={say(`service.${name}`)} what={lacks ?? say(`service.${name}.what`)}>
+      <Text size="sm">{say(`service.state.${lacks ? "incomplete" : off}`)}</Text>
       <TaskLink at={turnOnAt} label={say("service.turn-on")} />
     </QuietLine>
   );

@@ -171,11 +171,13 @@ function useRecordResults(text: string): readonly ResultGroup[] {
     },
     {
       title: say("admin.page.queues"),
-      found: filterMatches(queues, ({ name }) => [name]).map(({ name, mode }) => ({
-        at: queueUrl(name),
-        name,
-        more: say(`mode.${mode}`),
-      })),
+      found: filterMatches(queues, ({ name, title }) => [name, title]).map(
+        ({ name, title = name, mode }) => ({
+          at: queueUrl(name),
+          name: title,
+          more: say(`mode.${mode}`),
+        }),
+      ),
     },
     {
       title: say("admin.page.terminals"),

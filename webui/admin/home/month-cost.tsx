@@ -1,7 +1,7 @@
 // The month's cost so far, against the same date of last year.
 import { Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Allowed } from "../parts/permissions.tsx";
+import { usePermissions } from "../parts/permissions.tsx";
 import type { MonthView } from "../../../daemon/features/reports/routes/overview.ts";
 import { dateFormat, formatDay } from "../../../daemon/words/format.ts";
 import { Pending } from "../../shared/states.tsx";
@@ -10,11 +10,15 @@ import { Curve, type CurvePoint } from "../parts/curve.tsx";
 import { Figure, Figures, Headline } from "../parts/record.tsx";
 import { Section, SectionLink } from "../parts/section.tsx";
 import { monthQuery } from "./queries.ts";
+import { useApi } from "../../shared/queries.ts";
+import { topicUrls, useHiddenTabs } from "../parts/tab-topics.ts";
 
 export function MonthCost() {
   const words = useWords();
   const { say, money, count, language } = words;
   const { data, error } = useQuery(monthQuery);
+  const hidden = useHiddenTabs();
+  const quotas = useApi("GET /api/v1/quotas", { enabled: usePermissions()("local.change") }).data?.quotas;
   if (!data) return <Pending error={error} height={300} />;
   const { month, cost, pages, color, paidIn, costs, costsBefore } = data;
   const before = costsBefore?.[costs.length - 1] ?? costsBefore?.at(-1) ?? 0;
@@ -23,7 +27,11 @@ export function MonthCost() {
   });
   const percent = (share: number, signDisplay: "auto" | "exceptZero"): string =>
     share.toLocaleString(language, { style: "percent", signDisplay });
-  const reportLink = <SectionLink href="/admin/reports/departments">{say("home.month.report")}</SectionLink>;
+  const reportLink = (
+    <SectionLink href={topicUrls[hidden.includes("takings") ? "costs" : "takings"]}>
+      {say("home.month.report")}
+    </SectionLink>
+  );
   return (
     <Section title={title} aside={reportLink} isBare>
       <Stack gap={8}>
@@ -41,9 +49,9 @@ export function MonthCost() {
           {pages > 0 && <Figure name={say("home.month.color")} value={percent(color / pages, "auto")} />}
           <Figure name={say("home.month.paid-in")} value={money(paidIn)} />
         </Figures>
-        <Allowed to="people.see">
+        {(quotas ? quotas.length > 0 : !hidden.includes("who-may-what")) && (
           <SectionLink href="/admin/accounts?show=quota-used-up">{say("home.quotas")}</SectionLink>
-        </Allowed>
+        )}
       </Stack>
     </Section>
   );

@@ -15,6 +15,7 @@ import { Section } from "../parts/section.tsx";
 import { Link } from "wouter";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { Facts } from "../parts/facts.tsx";
 
 export function ApprovalsPage() {
   const { say } = useWords();
@@ -48,7 +49,7 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
   ];
   return (
     <Section title={say(`approval.kind.${act.kind}`)}>
-      <Text fw={550}>{act.rule ? <Thresholds {...act.rule} /> : size.join(" · ")}</Text>
+      {act.rule ? <Thresholds {...act.rule} /> : <Text fw={550}>{size.join(" · ")}</Text>}
       <Group gap={6}>
         <Text>{nameActor(language, act)} ·</Text>
         <RelativeTime at={act.at} />
@@ -87,7 +88,14 @@ function ApprovalRequest({ act }: { readonly act: LargeActView }) {
 function Thresholds({ amount, people }: { readonly amount: number; readonly people: number }) {
   const { say, money, count } = useWords();
   const none = say("approval.no-limit");
-  return `${say("approval.amount")} ${amount > 0 ? money(amount) : none} · ${say("approval.people")} ${people > 0 ? count(people) : none}`;
+  return (
+    <Facts
+      facts={[
+        [say("approval.amount"), amount > 0 ? money(amount) : none],
+        [say("approval.people"), people > 0 ? count(people) : none],
+      ]}
+    />
+  );
 }
 
 export function ApprovalThresholds() {

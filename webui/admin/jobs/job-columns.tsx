@@ -115,7 +115,12 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
         );
       },
     },
-    queue: { key: "queue", head: say("admin.job.queue") },
+    queue: {
+      key: "queue",
+      head: say("admin.job.queue"),
+      text: (job) => job.queueTitle ?? job.queue,
+      cell: (job) => job.queue,
+    },
     printer: {
       key: "printer",
       head: say("admin.job.printer"),

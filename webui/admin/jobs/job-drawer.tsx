@@ -112,7 +112,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
           [say("admin.job.activity"), job.activity],
           [say("admin.job.named-activity"), job.namedActivity],
           [say("acts.job.file"), job.title || undefined],
-          [say("admin.job.queue"), job.queue],
+          [say("admin.job.queue"), job.queueTitle ?? job.queue],
           [say("admin.job.pages"), formatPages(words, job)],
           [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
           [say("admin.job.size"), bytes === undefined ? undefined : formatBytes(language, bytes)],

@@ -11,7 +11,9 @@ import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx"
 
 export function ReleaseJobForm({ job }: { readonly job: JobView }) {
   const { say, money, printerName, language } = useWords();
-  const choice = usePrinterChoice(job.queue);
+  const { places = [] } = useApi("GET /api/v1/jobs/{job}", { params: { job: job.id } }).data ?? {};
+  const atListedPrice = places.filter((place) => place.price === job.price).map((place) => place.printer);
+  const choice = usePrinterChoice(job.queue, atListedPrice);
   const printer = choice.printer?.name;
   const { data: jobAtPrinter } = useApi("GET /api/v1/jobs/{job}", {
     params: { job: job.id },

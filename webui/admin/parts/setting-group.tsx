@@ -127,7 +127,7 @@ function formatValue(
   { say, language }: Words,
   { name, kind, value, secret, source, options, optionLabels }: SettingView,
 ): string {
-  if (secret) return source === "default" ? say("settings.value.default") : "••••••••";
+  if (secret) return source === "default" ? say("settings.value.unset") : "••••••••";
   if (kind === "yes") return say(value === "true" ? "settings.value.yes" : "settings.value.no");
   return (
     optionLabels?.[options?.indexOf(value) ?? -1] ??

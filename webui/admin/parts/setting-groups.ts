@@ -11,7 +11,7 @@ interface SettingGroup {
   readonly isOnPage?: true;
   /** Set if the settings depend on each other, so that one form saves them together. */
   readonly isOneForm?: true;
-  readonly hint?: "patrons.hint" | "network.proxy.hint";
+  readonly hint?: "patrons.hint" | "network.proxy.hint" | "settings.mail-to-print.hint";
 }
 
 /** The only page that shows keys, file names and YAML. */
@@ -77,6 +77,7 @@ const groups = {
     ),
   },
   "mail-to-print": {
+    hint: "settings.mail-to-print.hint",
     at: services,
     names: under(
       "mailToPrint",

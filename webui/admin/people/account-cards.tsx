@@ -41,7 +41,7 @@ export function CardsFact({ user }: { readonly user: UserView }) {
               <Text flex={1}>{text}</Text>
               <ActionIcon
                 variant="subtle"
-                aria-label={say("admin.card.remove", { ends })}
+                aria-label={ends ? say("admin.card.remove", { ends }) : say("admin.card.remove.unnamed")}
                 onClick={() => remove(id)}
               >
                 <IconX size={16} aria-hidden />

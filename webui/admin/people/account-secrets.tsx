@@ -8,7 +8,7 @@ import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { PasswordField, TextField } from "../../shared/form.tsx";
 import { maxLengthOf, minLengthOf, newPasswordProps } from "../../shared/limits.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
@@ -33,6 +33,7 @@ export function AccountSecrets({ user }: Props) {
     >
       <Allowed to="people.change">
         <UserLocks login={user.login} />
+        {user.roles.length > 0 && <Hint>{say("slips.none-with-role")}</Hint>}
       </Allowed>
       <Facts>
         <CardsFact user={user} />

@@ -149,11 +149,10 @@ interface EntryProps extends Pick<Props, "changeCredit"> {
 function Entry({ entry, isOpen, changeCredit }: EntryProps) {
   const words = useWords();
   const { say, printerName } = words;
-  const { at, state, origin, service, title, printer, sentence, by, impressions, why, parts } = entry;
+  const { at, state, service, title, printer, sentence, by, impressions, why, parts } = entry;
   const address = jobUrlOf(entry);
-  const what = say(
-    service ? `copier.made.${service}` : origin ? `money.${origin}` : `timeline.state.${state}`,
-  );
+  const label = entry.origin ?? entry.purpose;
+  const what = say(service ? `copier.made.${service}` : label ? `money.${label}` : `timeline.state.${state}`);
   const hasDocument = address !== undefined && title !== undefined;
   const heading = isOpen ? sentence : undefined;
   const details = [

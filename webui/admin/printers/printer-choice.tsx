@@ -19,18 +19,26 @@ interface PrinterChoiceState {
 
 /**
  * Lists all printers, with those of the given queue first. The selected printer is the one that the user
- * picked, else a ready printer of the queue, else the first in the list.
+ * picked, else a ready printer of the queue (a `preferred` one first), else the first in the list.
  */
-export function usePrinterChoice(queue: string | undefined): PrinterChoiceState {
+export function usePrinterChoice(
+  queue: string | undefined,
+  preferred: readonly string[] = [],
+): PrinterChoiceState {
   const { data: printers = [] } = useQuery(printersQuery);
   const { data: queues } = useQuery(queuesQuery);
   const [pickedName, choose] = useState<string | null>(null);
   const queuePrinterNames = queues?.find(({ name }) => name === queue)?.printers ?? [];
   const queuePrinters = queuePrinterNames.flatMap((name) => printers.filter((each) => each.name === name));
   const all = [...queuePrinters, ...printers.filter(({ name }) => !queuePrinterNames.includes(name))];
+  const ready = queuePrinters.filter(isReady);
   return {
     all,
-    printer: all.find(({ name }) => name === pickedName) ?? queuePrinters.find(isReady) ?? all[0],
+    printer:
+      all.find(({ name }) => name === pickedName) ??
+      ready.find(({ name }) => preferred.includes(name)) ??
+      ready[0] ??
+      all[0],
     choose,
   };
 }

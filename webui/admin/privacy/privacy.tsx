@@ -69,7 +69,10 @@ function RetentionFact({ kind, days }: { readonly kind: (typeof kinds)[number]; 
       )}
     </FactForm>
   );
-  return <EditableFact name={name} value={say("privacy.for-days", { n: days })} edit={edit} />;
+  const years = Math.round(days / 365.25);
+  const isWholeYears = Math.abs(days - years * 365.25) < 1;
+  const value = isWholeYears ? say("privacy.for-years", { n: years }) : say("privacy.for-days", { n: days });
+  return <EditableFact name={name} value={value} edit={edit} />;
 }
 
 /** Links to the compliance documents, which are generated in French from the current settings. */

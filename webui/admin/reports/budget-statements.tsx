@@ -1,5 +1,5 @@
 // Closed months: closes the next one, and offers each budget's statement and the journal as files.
-import { Alert, Stack, Text } from "@mantine/core";
+import { Alert, Group, Stack, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { BudgetStatementView } from "../../../daemon/features/reports/routes/budget-statements.ts";
 import { formatMonth } from "../../../daemon/words/format.ts";
@@ -15,6 +15,7 @@ import { AsideButton } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { AccountingExport } from "./accounting-export.tsx";
+import { SectionLink } from "../parts/section.tsx";
 
 export function BudgetStatementsPage() {
   const { say, language } = useWords();
@@ -50,6 +51,9 @@ export function BudgetStatementsPage() {
           {say("statement.note.silent", { name })}
         </Alert>
       ))}
+      <Allowed to="ledger.verify">
+        <MonthVat month={month} />
+      </Allowed>
       <DataTable
         name={`${say("admin.page.budget-statements")} ${month ?? ""}`}
         columns={buildColumns}
@@ -69,6 +73,21 @@ export function BudgetStatementsPage() {
         }
       />
     </>
+  );
+}
+
+function MonthVat({ month }: { readonly month: string | undefined }) {
+  const { say, money, language } = useWords();
+  const year = Number(month?.slice(0, 4) ?? new Date().getFullYear());
+  const { data } = useApi("GET /api/v1/ledger/vat", { query: { year } });
+  const vat = data?.months.reduce((sum, each) => sum + (each.month === month ? each.amount : 0), 0);
+  return (
+    <Group fz="sm" mb="sm">
+      {month &&
+        vat !== undefined &&
+        say("admin.vat.of", { month: formatMonth(language, month), amount: money(vat) })}
+      <SectionLink href={`/admin/vat?year=${year}`}>{say("admin.vat.all")}</SectionLink>
+    </Group>
   );
 }
 

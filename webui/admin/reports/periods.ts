@@ -11,7 +11,7 @@ export type DayRange = Period;
 
 export type Preset = Period &
   (
-    | { readonly name: "month" | "school-year" | "calendar-year" }
+    | { readonly name: "month" | "last-month" | "school-year" | "calendar-year" }
     | { readonly name: `term-${number}`; readonly term: number }
   );
 
@@ -19,8 +19,11 @@ export type Preset = Period &
 export function listPeriodPresets(today: string, calendar = schoolCalendar): readonly Preset[] {
   const { from } = periodOn("year", today, calendar);
   const newYear = `${today.slice(0, 4)}-01-01`;
+  const month = `${today.slice(0, 7)}-01`;
+  const dayBefore = addDays(month, -1);
   return [
-    { name: "month", from: `${today.slice(0, 7)}-01`, to: today },
+    { name: "month", from: month, to: today },
+    { name: "last-month", from: `${dayBefore.slice(0, 7)}-01`, to: dayBefore },
     ...listTerms({ from, to: today }, calendar),
     { name: "school-year", from, to: today },
     ...(from === newYear ? [] : [{ name: "calendar-year", from: newYear, to: today } as const]),

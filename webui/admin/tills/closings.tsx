@@ -4,8 +4,7 @@ import { DownloadLink } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError } from "../../shared/states.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
-import { Box } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
+import { Box, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { TillLineView } from "../../../daemon/features/tills/routes.ts";
 import { formatSpan } from "../../../daemon/words/format.ts";
@@ -13,14 +12,15 @@ import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import { tillsQuery } from "./desk.tsx";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { Section, SectionLink } from "../parts/section.tsx";
 
 export function ClosingsPage() {
   const { say } = useWords();
   const [search] = useSearchParams();
-  const { data: tillList } = useQuery(tillsQuery);
-  const till = search.get("till") ?? tillList?.tills[0]?.name;
+  const { data: tillList } = useApi("GET /api/v1/tills");
+  const till =
+    search.get("till") ?? (tillList?.tills.find(({ automatic }) => !automatic) ?? tillList?.tills[0])?.name;
   const { data, error } = useApi("GET /api/v1/tills/{till}/lines", {
     params: { till: till ?? "" },
     query: { closings: "true", limit: 1_000 },
@@ -60,15 +60,40 @@ export function ClosingsPage() {
 const totalsOf = ({ closing, counted }: TillLineView) =>
   closing ?? counted ?? { receipts: 0, taken: 0, back: 0 };
 
-function buildColumns({ say, count, moment, language }: Words): Column<TillLineView>[] {
+const nameLine = ({ say, moment, language }: Words, { closing, at }: TillLineView): string =>
+  closing
+    ? `${say(`till.span.${closing.span}`)} · ${formatSpan(language, closing.span, Date.parse(closing.start), "UTC")}`
+    : `${say("till.act.counted")} · ${moment(at)}`;
+
+/** A till's last counts and closings, with what each took. */
+export function LastClosings({ till }: { readonly till: string }) {
+  const words = useWords();
+  const { say, money } = words;
+  const { data } = useApi("GET /api/v1/tills/{till}/lines", {
+    params: { till },
+    query: { closings: "true", limit: 5 },
+  });
+  const link = (
+    <SectionLink href={`/admin/cash-desk/closings?till=${till}`}>{say("till.closings.all")}</SectionLink>
+  );
+  return (
+    <Section title={say("admin.page.closings")} aside={link}>
+      {data?.lines.map((line) => (
+        <Text key={line.id} size="sm">
+          {nameLine(words, line)} · {say("till.taken")} {money(totalsOf(line).taken)}
+        </Text>
+      ))}
+    </Section>
+  );
+}
+
+function buildColumns(words: Words): Column<TillLineView>[] {
+  const { say, count, language } = words;
   return [
     {
       key: "what",
       head: say("till.closing"),
-      text: ({ closing, at }) =>
-        closing
-          ? `${say(`till.span.${closing.span}`)} · ${formatSpan(language, closing.span, Date.parse(closing.start), "UTC")}`
-          : `${say("till.act.counted")} · ${moment(at)}`,
+      text: (line) => nameLine(words, line),
       sort: ({ line }) => line,
     },
     {

@@ -54,15 +54,15 @@ export function CountForm({ till, close }: Props) {
   const form = useFields({ amounts: {} as Amounts, left: float as number | undefined });
   const { amounts, left } = form.values;
   const [isConfirming, setConfirming] = useState(false);
+  const counted = kinds.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
   const count = useApiAction(
     "POST /api/v1/tills/{till}/count",
     {
       params: { till: till.name },
       body: omitUndefined({ ...amounts, left: left ?? (till.automatic ? 0 : undefined) }),
     },
-    close,
+    { onSuccess: close, toast: () => say(`${texts}.count.done`, { amount: money(counted) }) },
   );
-  const counted = kinds.reduce((sum, kind) => sum + (amounts[kind] ?? 0), 0);
   const difference = counted - kinds.reduce((sum, kind) => sum + till.held[kind], 0);
   return (
     <Form

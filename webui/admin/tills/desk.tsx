@@ -2,7 +2,6 @@
 // types the amount, and presses Enter.
 import { Alert, Anchor, Group, SimpleGrid, Stack } from "@mantine/core";
 import { IconCashRegister, IconCoins } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useSearchParams } from "wouter";
 import type { TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -10,7 +9,7 @@ import { EmptyState } from "../../shared/empty.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { apiQuery } from "../../shared/queries.ts";
+import { useApi } from "../../shared/queries.ts";
 import { useSession } from "../../shared/session.tsx";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -24,14 +23,13 @@ import { TillPayment } from "./payment.tsx";
 import { LastReceipts } from "./receipts.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
 import { nameActor } from "../../../daemon/words/actors.ts";
-
-export const tillsQuery = apiQuery("GET /api/v1/tills");
+import { LastClosings } from "./closings.tsx";
 
 /** Chooses one of this box's tills: the one named in the URL, else the one this cashier opened, else the first. */
 function useTills() {
   const { login } = useSession();
   const [search] = useSearchParams();
-  const { data, error } = useQuery(tillsQuery);
+  const { data, error } = useApi("GET /api/v1/tills");
   const localTills = data?.tills.filter(({ automatic, here }) => here && !automatic) ?? [];
   const till =
     localTills.find(({ name }) => name === search.get("till")) ??
@@ -43,6 +41,7 @@ function useTills() {
 export function CashDeskPage() {
   const { say } = useWords();
   const { tills, till } = useTills();
+  const counted = till ?? tills?.[0];
   return (
     <>
       <PageHead title={till ? say("till.named", { name: till.title }) : say("admin.page.cash-desk")}>
@@ -50,6 +49,7 @@ export function CashDeskPage() {
       </PageHead>
       <Stack>
         <Desk columns={2} />
+        {counted && <LastClosings till={counted.name} />}
         <CoinAcceptors tills={tills?.filter(({ automatic }) => automatic) ?? []} />
         <Allowed to="local.change">
           {tills && <TillList tills={tills.filter(({ automatic }) => !automatic)} />}
@@ -91,7 +91,7 @@ function Desk({ columns }: { readonly columns: number }) {
         <LastReceipts till={till} />
       </SimpleGrid>
       <Hint>
-        {say("till.opened.by", {
+        {say(till.open.by === "api" ? "till.opened.by-program" : "till.opened.by", {
           name: nameActor(language, { by: till.open.by, byName: till.open.name }, "within"),
           at: moment(till.open.at),
         })}

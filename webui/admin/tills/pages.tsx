@@ -11,6 +11,9 @@ export const tillPages: readonly ConsolePage[] = [
     fixes: [{ codes: ["coins-unclaimed"], label: "admin.fix.coins" }],
     Page: lazySection(() => import("./desk.tsx").then((file) => file.CashDeskPage), 480),
   },
+];
+
+export const closingPages: readonly ConsolePage[] = [
   {
     at: "/admin/cash-desk/closings",
     title: "admin.page.closings",

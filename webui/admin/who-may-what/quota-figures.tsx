@@ -35,7 +35,7 @@ export function QuotaFigures(owner: QuotaOwnerProps) {
         value={format(left)}
         state={
           isRunningOut({ left, limit }) && (
-            <StatusBadge tone="waiting">{say(left > 0 ? "budget.low" : "budget.empty")}</StatusBadge>
+            <StatusBadge tone="waiting">{say(left > 0 ? "budget.low" : "may.quota.used-up")}</StatusBadge>
           )
         }
         unit={say("person.quota.of", { limit: format(limit), n: left })}

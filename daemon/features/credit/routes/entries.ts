@@ -1,6 +1,6 @@
 // Routes of the search for movements of money.
 import { z } from "zod";
-import { unpaidOrigins } from "../../../domain/money/credit-origin.ts";
+import { adjustmentPurposes, unpaidOrigins } from "../../../domain/money/credit-origin.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, time, purse, byName } from "../../../http/schemas/shapes.ts";
 
@@ -14,6 +14,8 @@ const entry = z
     kind,
     /** Set if the row moves free credit, or a balance from another product. */
     origin: z.enum(unpaidOrigins).exactOptional(),
+    /** Set for an adjustment that corrects nothing. */
+    purpose: z.enum(adjustmentPurposes).exactOptional(),
     /** Empty for an allocation to a budget. */
     login: z.string(),
     /** The name of the person with this login. */

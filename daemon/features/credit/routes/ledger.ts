@@ -1,6 +1,6 @@
 // Routes of the ledger: its dump, its verification, its yearly archive, and the statement of one user.
 import { z } from "zod";
-import { unpaidOrigins } from "../../../domain/money/credit-origin.ts";
+import { adjustmentPurposes, unpaidOrigins } from "../../../domain/money/credit-origin.ts";
 import { paymentMeans } from "../../../domain/money/movement.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { count, moneyOut, time, typedLogin, byName } from "../../../http/schemas/shapes.ts";
@@ -24,6 +24,8 @@ export const statementRow = z
     means: z.enum(paymentMeans).exactOptional(),
     /** Set if the row moves free credit, or a balance from another product. */
     origin: z.enum(unpaidOrigins).exactOptional(),
+    /** Set for an adjustment that corrects nothing. */
+    purpose: z.enum(adjustmentPurposes).exactOptional(),
     job: z.string().exactOptional(),
     /** Title of the print job, if this ledger row is the charge for one. */
     title: z.string().exactOptional(),

@@ -2,6 +2,7 @@
 
 export const payOuts = {
   "money.pay-out": "credit paid back",
+  "money.card-sale": "card purchase",
   "menu.leavers": "People who left",
   "admin.page.pay-outs": "Credit of people who left",
   "payouts.hint": "Pay them back, then record the reference here.",

@@ -5,6 +5,7 @@ import type { payOuts as english } from "./pay-outs.en.ts";
 
 export const payOuts: Translation<typeof english> = {
   "money.pay-out": "crédit remboursé",
+  "money.card-sale": "achat d'une carte",
   "menu.leavers": "Départs",
   "admin.page.pay-outs": "Crédit des personnes parties",
   "payouts.hint": "Remboursez-les, puis notez la référence ici.",

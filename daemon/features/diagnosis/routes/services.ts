@@ -30,6 +30,8 @@ const serviceView = z
     facts: z.array(z.object({ label: z.string(), text: z.string() })),
     /** The most urgent finding about the service. */
     finding: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
+    /** What a service that is off still lacks, if somebody has begun to set it up. */
+    lacks: z.string().exactOptional(),
     /** False if the service is off, or if its current settings leave the box nothing to test. */
     canTest: z.boolean(),
     /** The result of the last test on this box. It is absent if the tested settings have changed since. */

@@ -10,6 +10,7 @@ import { explainConnectionLine } from "../../../words/connection-failure.ts";
 export const mail: ServiceEntry = {
   findings: /^mail-/,
   isOn: ({ mailer }) => mailer.isSetUp,
+  findLack: ({ config }) => (config.mail.server || config.mail.sender ? "service.lacks.server" : undefined),
   listFacts: ({ mailer, config }, language) => [
     ["service.fact.server", joinTitles(mailer.servers().map(({ server }) => ({ name: server })))],
     ["service.fact.sender", config.mail.sender ?? say(language, "service.none")],
@@ -40,6 +41,7 @@ export const mailToPrint: ServiceEntry = {
   isOn: ({ config, mailbox }) =>
     mailbox.state() !== undefined ||
     (config.mailToPrint.listen ?? config.mailToPrint.listenTls) !== undefined,
+  findLack: ({ config }) => (config.mailToPrint.address ? "service.lacks.mailbox" : undefined),
   listFacts: ({ config, mailbox }, language) => [
     ["service.fact.address", config.mailToPrint.address ?? say(language, "service.none")],
     ["service.fact.server", mailbox.state()?.server ?? say(language, "service.this-box")],

@@ -15,6 +15,8 @@ export interface ServiceEntry {
   /** Matches the codes of the findings that concern the service. */
   readonly findings?: RegExp;
   readonly isOn: (context: DiagnosisContext) => boolean;
+  /** Says what a service that is off still lacks, if somebody has begun to set it up. */
+  readonly findLack?: (context: DiagnosisContext) => Extract<Key, `service.lacks.${string}`> | undefined;
   /** Returns three facts. The console shows the last test instead of the third, if there can be one. */
   readonly listFacts: (
     context: DiagnosisContext,

@@ -56,7 +56,10 @@ async function buildServiceView(
   language: Language,
 ): Promise<ServiceView> {
   const entry = entries[name];
-  if (!entry.isOn(context)) return { name, state: "off", facts: [], canTest: false };
+  if (!entry.isOn(context)) {
+    const lack = entry.findLack?.(context);
+    return { name, state: "off", facts: [], canTest: false, ...(lack && { lacks: say(language, lack) }) };
+  }
   const plan = entry.planTest(context);
   const test = await findCurrentTest(context, name);
   const own = findings.filter(({ code }) => entry.findings?.test(code));

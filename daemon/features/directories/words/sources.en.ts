@@ -2,7 +2,7 @@
 
 export const sources = {
   "admin.page.sources": "Directories",
-  "source.hint": "People are added, updated and closed by themselves.",
+  "source.hint": "A directory creates, updates and closes accounts for you.",
   "source.add": "Add a directory",
   "source.leavers": "People who left",
   "source.names": "Names",

@@ -5,7 +5,7 @@ import type { sources as english } from "./sources.en.ts";
 
 export const sources: Translation<typeof english> = {
   "admin.page.sources": "Annuaires",
-  "source.hint": "Les personnes sont ajoutées, mises à jour et fermées automatiquement.",
+  "source.hint": "Un annuaire crée, met à jour et ferme les comptes pour vous.",
   "source.add": "Ajouter un annuaire",
   "source.leavers": "Personnes parties",
   "source.names": "Noms",

@@ -111,9 +111,9 @@ export const integrations = {
   "field.save": "Save the fields",
 
   "approval.hint": "Large changes and new administrators wait for a second administrator.",
-  "approval.amount": "Money above",
-  "approval.people": "People above",
-  "approval.rule.hint": "0 never asks. Raising a limit needs approval too.",
+  "approval.amount": "Amount allowed without approval",
+  "approval.people": "People changed at once without approval",
+  "approval.rule.hint": "Enter 0 for no limit. Raising a limit needs approval too.",
   "approval.save": "Save the limits",
   "approval.none": "Nothing to approve.",
   "approval.kind.credit": "Give money",
@@ -131,7 +131,7 @@ export const integrations = {
   "approval.state.waiting": "To be approved before {at}.",
   "approval.own": "Another administrator must approve it before {at}.",
   "approval.withdraw": "Cancel the request",
-  "approval.no-limit": "none",
+  "approval.no-limit": "no limit",
   "doctor.approvals-wait": {
     one: "{n} large change needs a second administrator.",
     other: "{n} large changes need a second administrator.",

@@ -115,9 +115,9 @@ export const integrations: Translation<typeof english> = {
   "field.save": "Enregistrer les champs",
 
   "approval.hint": "Les grands changements attendent un second administrateur.",
-  "approval.amount": "Argent au-delà de",
-  "approval.people": "Personnes au-delà de",
-  "approval.rule.hint": "0 : jamais. Relever une limite demande aussi un accord.",
+  "approval.amount": "Montant permis sans accord",
+  "approval.people": "Personnes modifiables sans accord",
+  "approval.rule.hint": "0 : aucune limite. Relever une limite demande aussi un accord.",
   "approval.save": "Enregistrer les limites",
   "approval.none": "Rien à approuver.",
   "approval.kind.credit": "Donner de l'argent",

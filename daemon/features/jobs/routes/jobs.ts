@@ -38,6 +38,7 @@ export const jobView = z
     /** The box that numbered the job, if it is not this box. */
     box: z.string().exactOptional(),
     queue: z.string(),
+    queueTitle: z.string().exactOptional(),
     /** Set for a copy, scan or fax made at a copier; absent for a print. */
     service: z.enum(copierServices).exactOptional(),
     title: z.string(),

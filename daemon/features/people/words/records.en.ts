@@ -48,7 +48,7 @@ export const records = {
   "person.may.black": "{name} may print in black only {where}.",
   "person.may.nothing": "{name} may not print on any printer.",
   "person.may.no-printer": "There is no printer yet.",
-  "person.may.all": { one: "on {n} printer", other: "on all {n} printers" },
+  "person.may.all": { one: "on {n} printer", other: "on every printer ({n})" },
   "person.may.some": { one: "on {n} of {all} printers", other: "on {n} of {all} printers" },
   "person.may.why": "See why",
   "person.may.default": "None of their groups changes their rights, except at particular printers.",

@@ -16,7 +16,8 @@ export const slips = {
   "slips.make.paper": { one: "Download {n} slip", other: "Download {n} slips" },
   "slips.make.mail": { one: "Send {n} link", other: "Send {n} links" },
   "slips.made": { one: "{n} slip is downloaded.", other: "{n} slips are downloaded." },
-  "slips.made.hint": "Print the file, then delete it. You can't download it again after leaving this page.",
+  "slips.made.hint":
+    "Open the file from your downloads, print it, then delete it. You can't download it again after leaving this page.",
   "slips.download": "Download again",
   "slips.mailed": { one: "{n} link is on its way by mail.", other: "{n} links are on their way by mail." },
   "slips.would": { one: "{n} person would get one.", other: "{n} people would get one." },
@@ -26,6 +27,7 @@ export const slips = {
   "slips.skipped": { one: "{n} person is left out", other: "{n} people are left out" },
   "slips.after-import": "Import, then give slips or links",
   "slips.one": "Give a slip or link",
+  "slips.none-with-role": "People with a role get no slip or link. Set their password here.",
   "slips.renew": "Make a new slip",
   "slips.renewed": "The new slip for {name} is downloaded. The old one no longer works.",
   "slips.waiting": "Slip or link to be used by {day}",

@@ -22,7 +22,7 @@ export const slips: Translation<typeof english> = {
   "slips.make.mail": { one: "Envoyer {n} lien", other: "Envoyer {n} liens" },
   "slips.made": { one: "{n} fiche est téléchargée.", other: "{n} fiches sont téléchargées." },
   "slips.made.hint":
-    "Imprimez le fichier, puis supprimez-le. Vous ne pourrez plus le télécharger après avoir quitté cette page.",
+    "Ouvrez le fichier dans vos téléchargements, imprimez-le, puis supprimez-le. Il n'est plus disponible une fois cette page quittée.",
   "slips.download": "Télécharger à nouveau",
   "slips.mailed": { one: "{n} lien part par e-mail.", other: "{n} liens partent par e-mail." },
   "slips.would": { one: "{n} personne en recevrait.", other: "{n} personnes en recevraient." },
@@ -32,6 +32,7 @@ export const slips: Translation<typeof english> = {
   "slips.skipped": { one: "{n} personne n'en reçoit pas", other: "{n} personnes n'en reçoivent pas" },
   "slips.after-import": "Importer, puis donner fiches ou liens",
   "slips.one": "Donner une fiche ou un lien",
+  "slips.none-with-role": "Avec un rôle, ni fiche ni lien : définissez son mot de passe ici.",
   "slips.renew": "Refaire sa fiche",
   "slips.renewed": "La nouvelle fiche de {name} est téléchargée. L'ancienne ne marche plus.",
   "slips.waiting": "Fiche ou lien à utiliser jusqu'au {day}",

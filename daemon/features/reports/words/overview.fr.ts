@@ -93,7 +93,7 @@ export const overview: Translation<typeof english> = {
   "home.machine": "Pour l'administrateur de la machine : {remedy}",
   "home.no-department": "Vous ne dirigez aucun département.",
   "home.no-department.hint": "Un administrateur peut vous en confier un, ou le rôle Direction.",
-  "home.budgets.empty": { one: "Le budget « {name} » est épuisé.", other: "{n} budgets sont épuisés." },
+  "home.budgets.empty": { one: "Le budget « {name} » est vide.", other: "{n} budgets sont vides." },
   "home.budgets.runs-out": {
     one: "À ce rythme, le budget « {name} » ne suffira pas.",
     other: "À ce rythme, {n} budgets ne suffiront pas.",

@@ -51,6 +51,7 @@ export const reports: Translation<typeof english> = {
   "costs.one-page": "PDF d'une page",
   "costs.period": "Période",
   "costs.period.month": "Ce mois-ci",
+  "costs.period.last-month": "Mois dernier",
   "costs.period.semester": "Semestre {number}",
   "costs.period.quarter": "Trimestre {number}",
   "costs.period.period": "Période {number}",

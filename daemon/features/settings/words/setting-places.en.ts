@@ -14,7 +14,8 @@ export const settingPlaces = {
   "security.more": "Show all",
   "security.approvals": "A second administrator's approval",
   "settings.version": "Version and licence",
-  "settings.printing.what": "From off site, from Nextcloud, documents sent twice.",
+  "settings.printing.what": "Allow printing from home or from Nextcloud. Flag duplicate documents.",
+  "settings.mail-to-print.hint": "Enter the address, then either a mailbox to read or a port to receive on.",
   "settings.log.what": "The box's events and errors, for troubleshooting.",
   "settings.log.read": "Read the log",
   "mail.oauth.untrusted":
@@ -23,7 +24,7 @@ export const settingPlaces = {
   "settings.value.yes": "Yes",
   "settings.value.no": "No",
   "settings.value.empty": "Empty",
-  "settings.value.default": "Default",
+  "settings.value.unset": "Not set",
   "settings.group.general": "Names and receipt heading",
   "settings.group.documents": "Keeping documents",
   "settings.group.messages": "Messages to people",

@@ -17,7 +17,8 @@ export const settingPlaces: Translation<typeof english> = {
   "security.more": "Tout voir",
   "security.approvals": "Accord d'un second administrateur",
   "settings.version": "Version et licence",
-  "settings.printing.what": "Hors du site, depuis Nextcloud, documents envoyés deux fois.",
+  "settings.printing.what": "Permettre d'imprimer de chez soi ou depuis Nextcloud. Signaler les doublons.",
+  "settings.mail-to-print.hint": "Indiquez l'adresse, puis la boîte à relever ou un port de réception.",
   "settings.log.what": "Les événements et les erreurs du boîtier, pour le dépannage.",
   "settings.log.read": "Lire le journal",
   "mail.oauth.untrusted":
@@ -26,7 +27,7 @@ export const settingPlaces: Translation<typeof english> = {
   "settings.value.yes": "Oui",
   "settings.value.no": "Non",
   "settings.value.empty": "Vide",
-  "settings.value.default": "Par défaut",
+  "settings.value.unset": "Non renseigné",
   "settings.group.general": "Noms et en-tête des reçus",
   "settings.group.documents": "Garde des documents",
   "settings.group.messages": "Messages aux personnes",

@@ -22,6 +22,7 @@ export const coins = {
   "coins.count": "Empty and count",
   "coins.counted": "Coins and notes counted",
   "coins.count.act": "Record the count",
+  "coins.count.done": "Count recorded: {amount}.",
   "coins.left": "Stays in the machine",
   "coins.left.hint": "Change in the hoppers. The rest goes to the accountant.",
   "coins.elsewhere": "Count it on the page of the box {box}.",

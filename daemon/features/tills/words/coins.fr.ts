@@ -26,6 +26,7 @@ export const coins: Translation<typeof english> = {
   "coins.count": "Vider et compter",
   "coins.counted": "Pièces et billets comptés",
   "coins.count.act": "Enregistrer le comptage",
+  "coins.count.done": "Comptage enregistré : {amount}.",
   "coins.left": "Reste dans l'appareil",
   "coins.left.hint": "La monnaie à rendre. Le reste va au comptable.",
   "coins.elsewhere": "Comptez-le depuis la page du boîtier {box}.",

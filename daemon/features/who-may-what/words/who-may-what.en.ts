@@ -206,6 +206,7 @@ export const whoMayWhat = {
   "may.exception.allows-credit": "They may choose to pay",
   "may.quotas.hint": "The quotas of groups, people, departments and activities.",
   "may.quotas.none": "Set a quota on the card of a group.",
+  "may.quota.used-up": "Used up",
   "may.quotas.kind": "Kind",
   "may.quotas.user": "Person",
   "may.quotas.group": "Group",

@@ -209,6 +209,7 @@ export const whoMayWhat: Translation<typeof english> = {
   "may.exception.allows-credit": "Elle peut choisir de payer",
   "may.quotas.hint": "Les quotas des groupes, des personnes, des départements et des activités.",
   "may.quotas.none": "Fixez un quota sur la carte d'un groupe.",
+  "may.quota.used-up": "Épuisé",
   "may.quotas.kind": "Type",
   "may.quotas.user": "Personne",
   "may.quotas.group": "Groupe",
