@@ -164,6 +164,7 @@ const toEndedJobView = (
   ...(row.service === undefined || row.service === "print" ? {} : { service: row.service }),
   ...(row.report?.saved ? { saved: amountsOf(row.report.saved) } : {}),
   ...defined({
+    queueTitle: core.accounting.query({ name: "queue", queue })?.title,
     login: row.login,
     printer: row.printer,
     price: row.price,

@@ -19,6 +19,7 @@ import type { PrinterView } from "./routes/printers.ts";
 import type { PrintersContext } from "./service.ts";
 import { findUnexplainedPages } from "./unexplained-pages-view.ts";
 import { buildPriceView, buildPrinterView, buildQueueView, zoneFindingView } from "./views.ts";
+import type { Language } from "../../words/say.ts";
 
 export const handlers: Handlers<typeof routes, PrintersContext> = {
   // Discover printers near the box. Each printer is listed with a suggested name, or with its name if it is
@@ -88,7 +89,8 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
     return printer ? readPrinterHistory(context, printer, query.limit) : notFound("printer", params.printer);
   },
 
-  "GET /api/v1/printers/{printer}": (context, { params }) => findPrinterView(context, params.printer),
+  "GET /api/v1/printers/{printer}": (context, { params, language }) =>
+    findPrinterView(context, params.printer, language),
 
   "GET /api/v1/printers/{printer}/unexplained": async (context, { params }) => {
     const printer = context.accounting.query({ name: "printer", printer: params.printer });
@@ -108,7 +110,7 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
     if (isRefusal(saved)) return saved;
     // The printer is saved even if it does not answer, because it may just be switched off.
     const problem = await probePrinter(context, params.printer, body.uri, language);
-    const view = findPrinterView(context, params.printer);
+    const view = findPrinterView(context, params.printer, language);
     if (isRefusal(view)) return view;
     const warning = problem ?? describeSnmpProblem(language, context.printers.condition(params.printer));
     return { printer: view, reached: problem === undefined, ...defined({ sentence: warning }) };
@@ -166,7 +168,11 @@ export const handlers: Handlers<typeof routes, PrintersContext> = {
     removeQueue(context, params.queue, query, by),
 };
 
-function findPrinterView(context: PrintersContext, name: PrinterName): PrinterView | Refusal {
+function findPrinterView(
+  context: PrintersContext,
+  name: PrinterName,
+  language?: Language,
+): PrinterView | Refusal {
   const printer = context.accounting.query({ name: "printer", printer: name });
-  return printer ? buildPrinterView(context, printer) : notFound("printer", name);
+  return printer ? buildPrinterView(context, printer, language) : notFound("printer", name);
 }

@@ -40,7 +40,13 @@ export function start(
     ...(core.role === "observer" ? {} : { beginVisit: () => visits.beginAtTerminal(chooseLanguage(core)) }),
     beforeCredit: (user) => walkUpVisits.begin(user),
     log: log.child("cash"),
-    titleOf: (terminal, kind) => say(config.language, `coins.${kind}`, { terminal }),
+    titleOf: (terminal, kind) => {
+      // The first run names a terminal after its printer, whose title is the one that people know.
+      const printer = core.accounting
+        .query({ name: "printers" })
+        .find(({ name }) => String(name) === terminal);
+      return say(config.language, `coins.${kind}`, { terminal: printer?.title ?? terminal });
+    },
   });
   shutdown.add("payment devices", async () => paymentDevices.close());
   shutdown.add("tills", scheduleTillClosings(core).stop);

@@ -125,7 +125,7 @@ export const acts: readonly Act[] = [
   },
   {
     name: "import",
-    at: "/admin/accounts?open=import",
+    at: "/admin/accounts?edit=import",
     permission: "people.change",
     words: "importer liste élève, csv, excel, siècle, pronote, import list pupil",
   },

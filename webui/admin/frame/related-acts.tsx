@@ -24,7 +24,7 @@ const actsOfTab: Partial<Record<MenuTab["key"], readonly ActName[]>> = {
   "admin.page.queues": ["rule", "keeping", "by-mail"],
   "admin.page.everybody": ["unlock", "allowance", "new-year", "leavers", "library"],
   "admin.page.groups": ["groups", "allowance", "colour", "add-budget", "role"],
-  "menu.arrivals": ["add-person", "import", "guest", "close", "leavers", "library"],
+  "menu.arrivals": ["add-person", "groups", "guest", "close", "leavers", "library"],
   "admin.page.visitors": ["visits", "keeping", "prices", "refund"],
   "menu.group-cards": ["role", "limits", "rule", "delegate", "prices"],
   "admin.page.cash-desk": ["refund", "grant", "statement", "add-vouchers", "takings", "card"],

@@ -6,6 +6,7 @@ import type { ReactNode } from "react";
 import { useSearchParams } from "wouter";
 import { useWords } from "../../shared/words.tsx";
 import { revealRefusal } from "./reveal-refusal.ts";
+import { useAddressParams } from "../../shared/address.ts";
 
 export interface AsideControls {
   /** The item that is open in the drawer, as the URL names it. */
@@ -95,7 +96,7 @@ interface AsideButtonProps extends Pick<ButtonProps, "variant" | "leftSection"> 
   /** The drawer's title, if it differs from the label. */
   readonly title?: string;
   readonly width?: number;
-  /** Lets a link open the drawer, with this name in `?open=`. */
+  /** Lets a link open the drawer, with this name in `?edit=`. */
   readonly name?: string;
   readonly children: ReactNode | ((close: () => void) => ReactNode);
 }
@@ -110,9 +111,9 @@ export function AsideButton({
   ...button
 }: AsideButtonProps) {
   const [isPressed, { open, close: release }] = useDisclosure(false);
-  const aside = useAside();
-  const isLinked = name !== undefined && aside.open === name;
-  const close = isLinked ? aside.close : release;
+  const { params, put } = useAddressParams();
+  const isLinked = params.get("edit") === name;
+  const close = isLinked ? () => put({ edit: "" }) : release;
   return (
     <>
       <Button variant="default" onClick={open} {...button}>

@@ -181,7 +181,7 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
   return (
     <TimelineItem
       at={at}
-      {...(isOpen ? marks.refused : origin ? { Icon: IconGift } : marks[state])}
+      {...(isOpen ? marks.refused : entry.origin ? { Icon: IconGift } : marks[state])}
       isOpen={isOpen}
       title={heading ?? subject}
       detail={
