@@ -81,7 +81,7 @@ const prefixOf = (key: string): string => key.split(".", 1)[0] ?? key;
 
 /**
  * Finds the translation keys that a source file names, either in full or through a template prefix such as
- * `money.${kind}`.
+ * `money.${kind}`, and those that `labelled`, `optionsOf` and a table's `empty` derive.
  */
 export function findCatalogueKeys(source: string): string[] {
   const literalKeys = [...source.matchAll(/"([\w.-]+)"/g)]
@@ -90,7 +90,11 @@ export function findCatalogueKeys(source: string): string[] {
   const templateKeys = [...source.matchAll(/`([\w-]+\.[\w.-]*)\$\{/g)].flatMap(([, start]) =>
     allKeys.filter((key) => key.startsWith(start ?? "")),
   );
-  return [...literalKeys, ...templateKeys];
+  const hints = [...source.matchAll(/(?:labelled\(|empty=)"([\w.-]+)"/g)].map(([, key]) => `${key}.hint`);
+  const options = [...source.matchAll(/optionsOf\(\s*"([\w.-]+)"/g)].flatMap(([, prefix]) =>
+    allKeys.filter((key) => key.startsWith(`${prefix}.`)),
+  );
+  return [...literalKeys, ...templateKeys, ...hints.filter((key) => Object.hasOwn(en, key)), ...options];
 }
 
 /**

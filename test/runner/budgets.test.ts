@@ -25,6 +25,8 @@ test("a web app whose size was not measured fails the budget check", () =>
 
 test("message keys in a source file are found both as literals and as template prefixes", () => {
   assert.deepEqual(findCatalogueKeys('say("test-page")'), ["test-page"]);
+  assert.deepEqual(findCatalogueKeys('labelled("till.most")'), ["till.most", "till.most.hint"]);
+  assert.ok(findCatalogueKeys('optionsOf("till.form", forms)').includes("till.form.cash"));
   assert.deepEqual(findCatalogueKeys('say("page.save"); import "./page.tsx"'), ["page.save"]);
   assert.deepEqual(findCatalogueKeys("say(`money.top$" + "{kind}`)"), ["money.top-up"]);
 });

@@ -6,6 +6,7 @@ import type { Cell } from "./csv.ts";
 import { StatusBadge } from "./states.tsx";
 import type { Tone } from "./theme.ts";
 import type { Words } from "./words.tsx";
+import { RelativeTime } from "./relative-time.tsx";
 
 export interface FullColumn<Row> {
   readonly key: string;
@@ -39,38 +40,47 @@ type TextKey<Row> = { [Name in keyof Row]-?: Row[Name] extends string | undefine
 interface Shorthands<Row> {
   /** An amount of money, from which the text, the order and the exported figure follow. */
   readonly amount?: (row: Row) => number | undefined;
+  /** A number of things, from which the same follow. */
+  readonly quantity?: (row: Row) => number | undefined;
+  /** A moment, which is shown relative to now and exported in full. */
+  readonly time?: (row: Row) => number | undefined;
   /** Shows the text as a status badge. */
   readonly tone?: (row: Row) => Tone;
   /** Shows the text as a link to this address, if the row has one. */
   readonly link?: (row: Row) => string | undefined;
 }
 
-/** A column as a page declares it. Without `text`, `amount` or `act`, it shows the row's field named `key`. */
+/** A column as a page declares it. Without `text`, a figure or `act`, it shows the row's field named `key`. */
 export type Column<Row> = Omit<FullColumn<Row>, "text"> &
   Partial<Pick<FullColumn<Row>, "text">> &
   Shorthands<Row> &
   (
     | Pick<FullColumn<Row>, "text">
     | Required<Pick<Shorthands<Row>, "amount">>
+    | Required<Pick<Shorthands<Row>, "quantity">>
+    | Required<Pick<Shorthands<Row>, "time">>
     | { readonly act: true }
     | { readonly key: TextKey<Row> }
   );
 
-export function completeColumn<Row>({ money }: Words, column: Column<Row>): FullColumn<Row> {
-  const { key, amount, tone, link, act } = column;
-  if (amount) {
+export function completeColumn<Row>({ money, count, date }: Words, column: Column<Row>): FullColumn<Row> {
+  const { key, amount, quantity, time, tone, link, act } = column;
+  const figureOf = amount ?? quantity ?? time;
+  if (figureOf) {
     const ifAny =
       <Result,>(convert: (value: number) => Result) =>
       (row: Row) => {
-        const value = amount(row);
+        const value = figureOf(row);
         return value === undefined ? "" : convert(value);
       };
+    const sort = (row: Row): number => figureOf(row) ?? 0;
+    if (time) return { sort, show: ifAny((at) => <RelativeTime at={at} />), ...column, text: ifAny(date) };
     return {
       figures: true,
-      sort: (row) => amount(row) ?? 0,
-      cell: ifAny((value) => value / 10_000),
+      sort,
+      cell: ifAny((value) => (amount ? value / 10_000 : value)),
       ...column,
-      text: column.text ?? ifAny(money),
+      text: column.text ?? ifAny(amount ? money : count),
     };
   }
   const text = column.text ?? ((row: Row): string => (act ? "" : String(row[key as keyof Row] ?? "")));

@@ -104,6 +104,7 @@ export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
   const { route = "" } = useContext(FormContext).action ?? {};
   return (
     <TextInput
+      autoComplete="off"
       maxLength={routeTable[route]?.fields[props["data-path"] ?? ""]?.maxLength}
       {...(isVerbatim && verbatim)}
       {...props}
@@ -113,5 +114,11 @@ export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
 }
 
 export function PasswordField({ change, ...props }: Omit<PasswordInputProps, "value"> & Bound<string>) {
-  return <PasswordInput {...props} onChange={(event) => change(event.currentTarget.value)} />;
+  return (
+    <PasswordInput
+      autoComplete="new-password"
+      {...props}
+      onChange={(event) => change(event.currentTarget.value)}
+    />
+  );
 }

@@ -16,7 +16,7 @@ import {
 } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { IconArrowDown, IconArrowUp, IconColumns3, IconDownload, IconSearch } from "@tabler/icons-react";
-import { type ReactNode, useMemo, useState } from "react";
+import { type ReactNode, use, useMemo, useState } from "react";
 import { Link } from "wouter";
 import { foldForSearch } from "../../daemon/words/index.ts";
 import { type Column, completeColumn, type FullColumn } from "./columns.tsx";
@@ -25,23 +25,26 @@ import { downloadCsv } from "./download.ts";
 import { EmptyState } from "./empty.tsx";
 import { TextField } from "./form.tsx";
 import { type Selection, SelectionBar } from "./selection-bar.tsx";
-import { Hint } from "./states.tsx";
+import { Hint, LoadError } from "./states.tsx";
 import classes from "./table.module.css";
 import { collatorOf, type TableView, useTableView } from "./table-view.ts";
-import { useWords, type Words } from "./words.tsx";
+import { type HintedKey, useWords, type Words } from "./words.tsx";
+import { PageTitleContext } from "./page-title.ts";
 
 export type { Column };
 
 export interface TableProps<Row> {
-  /** Name of the table, for screen readers and as the CSV's file name. */
-  readonly name: string;
+  /** Name of the table, for screen readers and as the CSV's file name. By default the page's title. */
+  readonly name?: string;
   readonly columns: readonly Column<Row>[] | ((words: Words) => readonly Column<Row>[]);
   /** Undefined while the rows are loading. */
   readonly rows: readonly Row[] | undefined;
+  /** Why the rows could not be loaded. Rows that were loaded earlier stay in view. */
+  readonly error?: unknown;
   readonly keyOf: (row: Row) => string;
   /** Says whether a row needs attention: such rows come first on a phone. */
   readonly isUrgent?: (row: Row) => boolean;
-  readonly empty: { readonly title: string; readonly hint: ReactNode };
+  readonly empty: HintedKey | { readonly title: string; readonly hint: ReactNode };
   readonly tools?: ReactNode;
   readonly selection?: Selection;
   /**
@@ -62,7 +65,8 @@ const pageSize = 200;
 
 /** Table with its toolbar. It filters and sorts the rows itself unless `partial` is set. */
 export function DataTable<Row>(props: TableProps<Row>) {
-  const { name, rows, keyOf, isUrgent, empty, selection, partial } = props;
+  const pageTitle = use(PageTitleContext);
+  const { name = pageTitle, rows, error, keyOf, isUrgent, empty, selection, partial } = props;
   const columns = useResponsiveColumns(props.columns);
   const { say, language } = useWords();
   const view = useTableView();
@@ -80,17 +84,13 @@ export function DataTable<Row>(props: TableProps<Row>) {
     : found && found.length > limit
       ? () => setLimit(limit + pageSize)
       : undefined;
+  if (error && !rows) return <LoadError error={error} />;
   return (
     <Stack gap="sm">
-      <Toolbar {...props} columns={columns} view={view} found={found ?? []} />
+      <Toolbar {...props} name={name} columns={columns} view={view} found={found ?? []} />
       {selection?.actions && <SelectionBar selection={selection} keys={rows?.map(keyOf) ?? []} />}
       {found === undefined && <Skeleton h={220} />}
-      {found?.length === 0 &&
-        (view.filter === "" ? (
-          <EmptyState title={empty.title}>{empty.hint}</EmptyState>
-        ) : (
-          <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>
-        ))}
+      {found?.length === 0 && (view.filter === "" ? <NoRows empty={empty} /> : <NoRows empty="table.none" />)}
       {found !== undefined && found.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
         <section className={classes.frame} aria-label={name} tabIndex={0}>
@@ -130,6 +130,13 @@ export function DataTable<Row>(props: TableProps<Row>) {
       )}
     </Stack>
   );
+}
+
+function NoRows({ empty }: Pick<TableProps<unknown>, "empty">) {
+  const { labelled } = useWords();
+  if (typeof empty !== "string") return <EmptyState title={empty.title}>{empty.hint}</EmptyState>;
+  const { label, description } = labelled(empty);
+  return <EmptyState title={label}>{description}</EmptyState>;
 }
 
 /** Screens too wide for the phone's card layout but too narrow for all columns. */

@@ -2,7 +2,15 @@
 // always use the same wording.
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from "react";
 import { type AwayBox, unreachableBoxText } from "../../daemon/words/away.ts";
-import { formatCount, formatDate, formatMoment, formatMoney, formatWhen } from "../../daemon/words/format.ts";
+import {
+  formatBytes,
+  formatCount,
+  formatDate,
+  formatDay,
+  formatMoment,
+  formatMoney,
+  formatWhen,
+} from "../../daemon/words/format.ts";
 import { type Key, type Language, languages, say, type Values, sayAt } from "../../daemon/words/index.ts";
 import { toTermKey } from "../../daemon/words/term-names.ts";
 import { setRequestLanguage } from "./api.ts";
@@ -12,6 +20,10 @@ import { reloadIfReachable } from "./reload.ts";
 import { useQuery } from "@tanstack/react-query";
 import { establishmentQuery } from "./establishment-query.ts";
 import { type App, choosePageLanguage, listPageLanguages } from "./page-language.ts";
+
+type WithoutHint<K> = K extends `${infer Stem}.hint` ? Stem : never;
+/** The key of a text that has a hint, under the same key followed by `.hint`. */
+export type HintedKey = Extract<WithoutHint<Key>, Key>;
 
 export interface Words {
   readonly language: Language;
@@ -24,11 +36,21 @@ export interface Words {
    */
   readonly lend: (language: Language | undefined) => void;
   readonly say: <K extends Key>(key: K, ...values: Values<K>) => string;
+  /** Returns a field's label, with its hint as the description. */
+  readonly labelled: (key: HintedKey) => { label: string; description: string };
+  /** Returns the options of a drop-down. The text of each has the key `prefix.value`. */
+  readonly optionsOf: <Prefix extends string, Value extends string>(
+    prefix: Prefix,
+    values: readonly Value[] & (`${Prefix}.${Value}` extends Key ? unknown : never),
+  ) => { value: Value; label: string }[];
   /** Formats an amount given in ten-thousandths of the currency unit. */
   readonly money: (amount: number) => string;
   /** The site's currency code, such as EUR. */
   readonly currency: string;
   readonly count: (n: number) => string;
+  readonly fileSize: (bytes: number) => string;
+  /** Formats a day of the calendar, given as `2026-01-31`. */
+  readonly calendarDay: (day: string) => string;
   readonly date: (at: number) => string;
   /** Formats a date and time without seconds. */
   readonly when: (at: number) => string;
@@ -40,9 +62,18 @@ export interface Words {
   readonly printerName: (printer: string) => string;
 }
 
-type SiteDependentKeys = "money" | "currency" | "date" | "when" | "moment" | "away" | "printerName";
+type DerivedKeys =
+  | "money"
+  | "currency"
+  | "date"
+  | "when"
+  | "moment"
+  | "away"
+  | "printerName"
+  | "labelled"
+  | "optionsOf";
 
-const WordsContext = createContext<Omit<Words, SiteDependentKeys> | undefined>(undefined);
+const WordsContext = createContext<Omit<Words, DerivedKeys> | undefined>(undefined);
 /** Currency of every amount on the page. */
 export const CurrencyContext = createContext("EUR");
 /** The site's time zone, used for every time on the page. It is undefined until the box has sent it. */
@@ -107,7 +138,7 @@ export function WordsProvider({ app, initial, children }: ProviderProps) {
     setSaved(target);
   }, []);
   const words = useMemo(
-    (): Omit<Words, SiteDependentKeys> => ({
+    (): Omit<Words, DerivedKeys> => ({
       language,
       // A reader may have got English at a place that does not offer it.
       offered: [...new Set([...listPageLanguages(app, ofPlace), language])],
@@ -118,6 +149,8 @@ export function WordsProvider({ app, initial, children }: ProviderProps) {
           ? sayAt(vocabulary, language, toTermKey(key, terms), ...values)
           : say(language, key, ...values),
       count: (n) => formatCount(language, n),
+      fileSize: (bytes) => formatBytes(language, bytes),
+      calendarDay: (day) => formatDay(language, Date.parse(day), "UTC"),
     }),
     [app, language, ofPlace, vocabulary, terms, choose],
   );
@@ -137,9 +170,12 @@ export function useWords(): Words {
   const zone = useContext(TimeZoneContext);
   const titles = useContext(PrinterTitlesContext);
   if (!words) throw new Error("no words around");
+  const textOf = words.say as (key: string) => string;
   return useMemo(
     () => ({
       ...words,
+      labelled: (key) => ({ label: textOf(key), description: textOf(`${key}.hint`) }),
+      optionsOf: (prefix, values) => values.map((value) => ({ value, label: textOf(`${prefix}.${value}`) })),
       currency,
       money: (amount) => formatMoney(words.language, amount as Parameters<typeof formatMoney>[1], currency),
       date: (at) => formatDate(words.language, at, zone),
@@ -148,7 +184,7 @@ export function useWords(): Words {
       away: (away) => unreachableBoxText(words.language, away, zone),
       printerName: (printer) => titles[printer] ?? printer,
     }),
-    [words, currency, zone, titles],
+    [words, textOf, currency, zone, titles],
   );
 }
 

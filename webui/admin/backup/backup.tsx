@@ -1,8 +1,7 @@
 // Backup page: creates and downloads a backup, and offers the restore form beside it.
-import { Alert, Button, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Alert, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconAlertTriangle } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { formatBytes } from "../../../daemon/words/format.ts";
 import { useAction } from "../../shared/actions.ts";
 import { apiUrl } from "../../shared/api.ts";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
@@ -16,9 +15,10 @@ import { Section } from "../parts/section.tsx";
 import { aboutQuery } from "../diagnosis/queries.ts";
 import { NightlyBackup } from "./nightly-backup.tsx";
 import { RestoreSection } from "./restore.tsx";
-import { Link, useSearchParams } from "wouter";
+import { useSearchParams } from "wouter";
 import { restoreUrl } from "../parts/urls.ts";
 import { SentenceList } from "../parts/sentence-list.tsx";
+import { LinkButton } from "../../shared/links.tsx";
 
 export function BackupPage() {
   const { say } = useWords();
@@ -33,11 +33,11 @@ export function BackupPage() {
   ];
   return (
     <>
-      <PageHead title={say("admin.page.backup")} hint={say("backup.hint")}>
+      <PageHead hint={say("backup.hint")}>
         {!isRestoreFirst && (
-          <Button variant="default" hiddenFrom="lg" component={Link} href={restoreUrl}>
+          <LinkButton hiddenFrom="lg" href={restoreUrl}>
             {say("backup.restore")}
-          </Button>
+          </LinkButton>
         )}
       </PageHead>
       <SimpleGrid cols={{ base: 1, lg: 2 }} style={{ alignItems: "start" }}>
@@ -50,7 +50,7 @@ export function BackupPage() {
 const held = ["accounts", "books", "printing", "settings"] as const;
 
 function BackupForm() {
-  const { say, language } = useWords();
+  const { say, labelled, fileSize } = useWords();
   const { data: about } = useQuery(aboutQuery);
   const form = useFields({ passphrase: "" });
   const { passphrase } = form.values;
@@ -73,18 +73,13 @@ function BackupForm() {
         gap="xs"
         mih={72}
       >
-        <PasswordField
-          label={say("backup.passphrase")}
-          description={say("backup.passphrase.hint")}
-          {...form.bind("passphrase")}
-          autoComplete="new-password"
-        />
+        <PasswordField {...labelled("backup.passphrase")} {...form.bind("passphrase")} />
         <FormFoot label={say("backup.make")} variant="default" />
         <div role="status">
           {download.isPending && say("backup.making")}
           {!download.isPending && backup && (
             <StatusBadge tone="ready">
-              {say("backup.made", { file: backup.file, size: formatBytes(language, backup.bytes) })}
+              {say("backup.made", { file: backup.file, size: fileSize(backup.bytes) })}
             </StatusBadge>
           )}
         </div>

@@ -3,7 +3,6 @@ import { Alert, Code, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core
 import { IconKey } from "@tabler/icons-react";
 import { useState } from "react";
 import type { NightlyBackupView } from "../../../daemon/features/backup/routes/nightly-backup.ts";
-import { formatBytes } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { type Fields, useFields } from "../../shared/fields.ts";
@@ -53,7 +52,7 @@ const awaitsFirstBackup = (backup: NightlyBackupView | undefined): boolean =>
   backup.failure === undefined;
 
 function BackupStatus({ backup: { plan, running, last, failure } }: { readonly backup: NightlyBackupView }) {
-  const { say, when, language } = useWords();
+  const { say, when, fileSize } = useWords();
   if (!plan) return null;
   const { folder, paused, sameDisk } = plan;
   return (
@@ -69,10 +68,10 @@ function BackupStatus({ backup: { plan, running, last, failure } }: { readonly b
           <StatusBadge tone={failure ? "waiting" : "ready"}>
             {say("backup.nightly.last", { at: when(last.at) })}
           </StatusBadge>
-          <Hint style={{ overflowWrap: "anywhere" }}>
+          <Hint className="wraps">
             {say("backup.nightly.last.file", {
               name: last.name,
-              size: formatBytes(language, last.bytes),
+              size: fileSize(last.bytes),
               n: last.files,
               folder,
             })}
@@ -105,7 +104,7 @@ function ScheduleForm({
   backup: { plan, defaults, version, running },
   onKeyGenerated: drawn,
 }: ScheduleFormProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields<ScheduleValues>({
     at: plan?.at ?? defaults.at,
     folder: plan?.folder ?? "",
@@ -130,20 +129,13 @@ function ScheduleForm({
   const save = useApiAction("PUT /api/v1/nightly-backup", { body }, ({ key }) => drawn(key));
   return (
     <Form action={save} isReady={folder.trim() !== ""} gap="sm">
-      <TextField
-        label={say("backup.nightly.folder")}
-        description={say("backup.nightly.folder.hint")}
-        {...form.bind("folder")}
-        autoComplete="off"
-        required
-      />
+      <TextField {...labelled("backup.nightly.folder")} {...form.bind("folder")} required />
       {isNetworkShare && <ShareCredentials form={form} isKept={plan?.user !== undefined} />}
       <Schedule form={form} />
       <PasswordField
         label={say("backup.nightly.passphrase")}
         description={say(plan ? "backup.nightly.kept" : "backup.nightly.passphrase.hint")}
         {...form.bind("passphrase")}
-        autoComplete="new-password"
       />
       <Text size="sm">{say("backup.nightly.apart")}</Text>
       <FormFoot label={say(plan ? "backup.nightly.save" : "backup.nightly.set")}>
@@ -181,12 +173,11 @@ function ShareCredentials({ form, isKept }: ShareCredentialsProps) {
   const { say } = useWords();
   return (
     <SimpleGrid cols={{ base: 1, xs: 2 }} style={{ alignItems: "end" }}>
-      <TextField label={say("backup.nightly.user")} {...form.bind("user")} autoComplete="off" />
+      <TextField label={say("backup.nightly.user")} {...form.bind("user")} />
       <PasswordField
         label={say("backup.nightly.password")}
         {...(isKept ? { placeholder: say("backup.nightly.kept") } : {})}
         {...form.bind("password")}
-        autoComplete="new-password"
       />
     </SimpleGrid>
   );

@@ -2,7 +2,7 @@
 // confirms the restore with a name and a password.
 import { Stack, Text } from "@mantine/core";
 import type { RestoreView } from "../../../daemon/features/backup/routes/restore.ts";
-import { formatBytes, formatMoney } from "../../../daemon/words/format.ts";
+import { formatMoney } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
@@ -35,7 +35,7 @@ export function BackupPreview({ backup, restarts }: Props) {
 }
 
 function BackupContents({ backup }: { readonly backup: RestoreView }) {
-  const { say, language, count, date } = useWords();
+  const { say, language, count, date, fileSize } = useWords();
   const { authority, box, madeAt, lastAt, rows } = backup;
   return (
     <Facts
@@ -64,7 +64,7 @@ function BackupContents({ backup }: { readonly backup: RestoreView }) {
           lastAt === undefined ? count(rows) : say("restore.rows.last", { n: count(rows), at: date(lastAt) }),
         ],
         [say("restore.jobs"), count(backup.jobs)],
-        [say("restore.size"), formatBytes(language, backup.bytes)],
+        [say("restore.size"), fileSize(backup.bytes)],
       ]}
     />
   );

@@ -29,7 +29,7 @@ export function RestoreSection() {
       {data?.failure !== undefined && !isRestarting && (
         <ErrorAlert title={say("restore.failed")} role="alert">
           {say("restore.failed.why")}
-          <Text mt="xs" style={{ overflowWrap: "anywhere" }}>
+          <Text mt="xs" className="wraps">
             {data.failure}
           </Text>
         </ErrorAlert>
@@ -65,7 +65,7 @@ function useRestoreMark(isRestarting: boolean): void {
 }
 
 function BackupUploadForm() {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ file: null as File | null, passphrase: "" });
   const { file, passphrase } = form.values;
   const [percent, setPercent] = useState(0);
@@ -86,15 +86,13 @@ function BackupUploadForm() {
     >
       <Text>{say("backup.restore.what")}</Text>
       <FileField
-        label={say("restore.file")}
-        description={say("restore.file.hint")}
+        {...labelled("restore.file")}
         placeholder={say("restore.file.choose")}
         {...form.getInputProps("file")}
         disabled={sendBackup.isPending}
       />
       <PasswordField
-        label={say("restore.passphrase")}
-        description={say("restore.passphrase.hint")}
+        {...labelled("restore.passphrase")}
         {...form.bind("passphrase")}
         autoComplete="off"
         disabled={sendBackup.isPending}

@@ -1,12 +1,13 @@
 // Confirmation form for an action on a box. The text above the form's fields explains what will happen, what
 // is required and how long the action takes. The form is shown as a panel with its own URL, even on phones.
-import { Button, Group, List, Text } from "@mantine/core";
+import { Button, Group, Text } from "@mantine/core";
 import { IconClock, IconListCheck, IconRoute } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import type { Action } from "../../shared/actions.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { SentenceList } from "../parts/sentence-list.tsx";
 
 export interface Explanation {
   readonly what: readonly string[];
@@ -85,13 +86,9 @@ function Part({
         </Text>
       </Group>
       {lines.length === 1 ? (
-        <Text style={{ overflowWrap: "anywhere" }}>{lines[0]}</Text>
+        <Text className="wraps">{lines[0]}</Text>
       ) : (
-        <List spacing={4} styles={{ itemWrapper: { overflowWrap: "anywhere" } }}>
-          {lines.map((line) => (
-            <List.Item key={line}>{line}</List.Item>
-          ))}
-        </List>
+        <SentenceList spacing={4} className="wraps" items={lines} />
       )}
     </section>
   );

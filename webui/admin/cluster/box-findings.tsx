@@ -1,11 +1,11 @@
 // Lists the problems and the advice that concern one box, on that box's page.
-import { Anchor, List } from "@mantine/core";
-import { Link } from "wouter";
+import { List } from "@mantine/core";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import { slowPollMs } from "../parts/queries.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function BoxFindings({ box }: { readonly box: ClusterBoxView }) {
   const { say } = useWords();
@@ -22,12 +22,12 @@ export function BoxFindings({ box }: { readonly box: ClusterBoxView }) {
     <Section
       title={say("findings.title")}
       aside={
-        <Anchor component={Link} href="/admin" size="sm">
+        <PageLink href="/admin" size="sm">
           {say("findings.show")}
-        </Anchor>
+        </PageLink>
       }
     >
-      <List style={{ overflowWrap: "anywhere" }}>
+      <List className="wraps">
         {own.slice(0, maxListed).map(({ sentence, level }) => (
           <List.Item key={sentence} fw={level === "needs" ? 600 : 400}>
             {sentence}

@@ -15,11 +15,12 @@ import { RecoverySection } from "./recovery.tsx";
 import { BoxSearchSection } from "./search.tsx";
 import { recordUrlOf, useBoxSelection } from "./selection.ts";
 import { ClusterSummary } from "./summary.tsx";
-import { Link, Redirect, useSearchParams } from "wouter";
+import { Redirect, useSearchParams } from "wouter";
 import { useRestartNotice } from "./restart-notice.tsx";
 import { CutPlanSection } from "./cut-plan.tsx";
 import { mayManageBoxes } from "./status.ts";
 import { Allowed } from "../parts/permissions.tsx";
+import { LinkButton } from "../../shared/links.tsx";
 
 export function BoxesPage() {
   const { say } = useWords();
@@ -36,16 +37,14 @@ export function BoxesPage() {
   const mayAddBox = cluster && mayManageBoxes(cluster);
   return (
     <>
-      <PageHead title={say("admin.page.boxes")} hint={say("boxes.hint")}>
+      <PageHead hint={say("boxes.hint")}>
         <Allowed to="settings.change">
-          <Button variant="default" component={Link} href="/admin/system#update">
-            {say("update.title")}
-          </Button>
+          <LinkButton href="/admin/system#update">{say("update.title")}</LinkButton>
         </Allowed>
         {mayAddBox && (
           <Button
             variant="default"
-            leftSection={<IconList size={18} aria-hidden />}
+            leftSection={<IconList aria-hidden />}
             onClick={() => selection.read("invite")}
           >
             {say("boxes.invite")}

@@ -38,7 +38,7 @@ export function CutPlanSection({
 }
 
 function PlanForm({ plan }: { readonly plan: Answer<"GET /api/v1/cluster/cut-plan"> }) {
-  const { say, money } = useWords();
+  const { say, money, labelled } = useWords();
   const [amount, setAmount] = useState<number | undefined>(plan.each);
   const save = useApiAction(
     "PUT /api/v1/cluster/cut-plan",
@@ -53,13 +53,7 @@ function PlanForm({ plan }: { readonly plan: Answer<"GET /api/v1/cluster/cut-pla
   const worstCase = plan.worstCase + people * ((amount ?? plan.each) - plan.each);
   return (
     <Form action={save} isReady={amount !== undefined} onSubmit={() => save.mutate(amount ?? 0)} gap="xs">
-      <MoneyInput
-        label={say("cut-plan.question")}
-        description={say("cut-plan.question.hint")}
-        first={plan.each}
-        onAmount={setAmount}
-        maw={480}
-      />
+      <MoneyInput {...labelled("cut-plan.question")} first={plan.each} onAmount={setAmount} maw={480} />
       <Text>
         {worstCase > 0 ? say("cut-plan.worst-case", { amount: money(worstCase) }) : say("cut-plan.none")}
       </Text>

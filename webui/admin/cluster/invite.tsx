@@ -76,7 +76,7 @@ function CreatedInvitations({ invited: { boxes, until } }: { readonly invited: I
       <Stack gap="sm" align="flex-start">
         <Text>{say("boxes.invite.made", { n: boxes.length, until: date(until) })}</Text>
         <Button
-          leftSection={<IconDownload size={18} aria-hidden />}
+          leftSection={<IconDownload aria-hidden />}
           onClick={() => downloadCsv("quoin-boxes.csv", buildCsv())}
         >
           {say("boxes.invite.save")}

@@ -13,7 +13,7 @@ const extractToken = (text: string): string =>
   /quoin1\.[\s\S]*/.exec(text)?.[0].replaceAll(/\s/g, "") ?? text.trim();
 
 export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { readonly returns?: true }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ text: "" });
   const { text } = form.values;
   const join = useApiAction(
@@ -39,8 +39,7 @@ export function JoinClusterForm({ back, restarts, returns }: BoxActionProps & { 
       ready={text.trim() !== ""}
     >
       <TextareaField
-        label={say("boxes.join.token")}
-        description={say("boxes.join.token.hint")}
+        {...labelled("boxes.join.token")}
         {...form.bind("text")}
         autosize
         minRows={3}

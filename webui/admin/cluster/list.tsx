@@ -2,7 +2,6 @@
 import { Text } from "@mantine/core";
 import { useMemo, useState } from "react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { formatBytes } from "../../../daemon/words/format.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
@@ -24,7 +23,7 @@ export function BoxList({ cluster }: { readonly cluster: ClusterView }) {
       columns={columns}
       rows={cluster.boxes.filter((box) => showRemoved || box.here || isMember(box))}
       keyOf={({ id }) => id}
-      empty={{ title: say("boxes.none"), hint: say("boxes.none.hint") }}
+      empty="boxes.none"
       tools={
         removedCount > 0 && (
           <SwitchField
@@ -135,11 +134,11 @@ export const formatLastSeen = (
 export const formatBoxVersion = ({ say }: Words, { version, late }: ClusterBoxView): string | undefined =>
   version !== undefined && late ? say("boxes.version.late", { version }) : version;
 /** Formats how full a voter's store is; undefined if the box has no store or its size is unknown. */
-export const formatStorageUse = ({ say, language }: Words, { storage }: ClusterBoxView): string | undefined =>
+export const formatStorageUse = ({ say, fileSize }: Words, { storage }: ClusterBoxView): string | undefined =>
   storage &&
   say("boxes.storage.of", {
-    size: formatBytes(language, storage.file),
-    limit: formatBytes(language, storage.limit),
+    size: fileSize(storage.file),
+    limit: fileSize(storage.limit),
   });
 /** Formats how many changes a box lags behind; undefined if unknown. */
 export const formatLag = ({ say }: Words, behind: number | undefined): string | undefined =>

@@ -43,7 +43,6 @@ import { BoxTimeline } from "./box-timeline.tsx";
 import { clusterQuery } from "./queries.ts";
 import { useRestartNotice } from "./restart-notice.tsx";
 import { nameDeviceInFull } from "../../../daemon/words/device-names.ts";
-import { formatBytes } from "../../../daemon/words/format.ts";
 import { Figure, Figures, MoreMenu, RecordColumns, RecordHead } from "../parts/record.tsx";
 import { CutPlanSection } from "./cut-plan.tsx";
 import { BoxFindings } from "./box-findings.tsx";
@@ -128,7 +127,7 @@ function BoxHead({ box, cluster, status }: Known & { readonly cluster: ClusterVi
 
 function BoxFigures({ box, status, cluster }: Known & { readonly cluster: ClusterView | undefined }) {
   const words = useWords();
-  const { say, money, count, language } = words;
+  const { say, money, count, fileSize } = words;
   const unknown = say("box.figure.unknown");
   return (
     <Figures>
@@ -137,7 +136,7 @@ function BoxFigures({ box, status, cluster }: Known & { readonly cluster: Cluste
         value={(box && formatBoxVersion(words, box)) ?? status?.version ?? unknown}
       />
       {status && <Figure name={say("box.figure.documents")} value={count(status.spool.jobs)} />}
-      {status && <Figure name={say("box.figure.free")} value={formatBytes(language, status.spool.free)} />}
+      {status && <Figure name={say("box.figure.free")} value={fileSize(status.spool.free)} />}
       {box && box.role !== "alone" && (
         <>
           <Figure name={say("boxes.behind")} value={formatLag(words, lagOf(box, cluster)) ?? unknown} />
@@ -256,19 +255,14 @@ function BoxActions({ box, cluster }: Props) {
       {actions
         .filter((action) => !rare.includes(action))
         .map(({ act, Icon }) => (
-          <Button
-            key={act}
-            variant="default"
-            leftSection={<Icon size={16} aria-hidden />}
-            onClick={() => read(act)}
-          >
+          <Button key={act} variant="default" leftSection={<Icon aria-hidden />} onClick={() => read(act)}>
             {say(`boxes.${act}`)}
           </Button>
         ))}
       {rare.length > 0 && (
         <MoreMenu label={say("boxes.acts")}>
           {rare.map(({ act, Icon }) => (
-            <Menu.Item key={act} leftSection={<Icon size={16} aria-hidden />} onClick={() => read(act)}>
+            <Menu.Item key={act} leftSection={<Icon aria-hidden />} onClick={() => read(act)}>
               {say(`boxes.${act}`)}
             </Menu.Item>
           ))}

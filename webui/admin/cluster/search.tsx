@@ -8,7 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 
 export function BoxSearchSection({ cluster }: { readonly cluster: ClusterView }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ addresses: "" });
   const addresses = form.values.addresses.split(/[\s,]+/).filter(Boolean);
   const search = useApiAction("POST /api/v1/cluster/search", { body: { addresses } });
@@ -17,13 +17,7 @@ export function BoxSearchSection({ cluster }: { readonly cluster: ClusterView })
     <Section title={say("boxes.search")} id="search">
       <Text>{say("boxes.search.hint")}</Text>
       <Form action={search} gap="xs">
-        <TextField
-          label={say("boxes.search.addresses")}
-          description={say("boxes.search.addresses.hint")}
-          {...form.bind("addresses")}
-          maw={480}
-          isVerbatim
-        />
+        <TextField {...labelled("boxes.search.addresses")} {...form.bind("addresses")} maw={480} isVerbatim />
         <FormFoot label={say("boxes.search.act")} row={{ gap: "xs" }} />
       </Form>
       <div role="status">

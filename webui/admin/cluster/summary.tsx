@@ -1,11 +1,11 @@
 // Cluster status card: what works at this box now, what is pending, and how many boxes may fail.
-import { Anchor, Card, Group, Text } from "@mantine/core";
-import { Link } from "wouter";
+import { Card, Group, Text } from "@mantine/core";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { Hint, toneIcons } from "../../shared/states.tsx";
 import { type Tone, toneColor } from "../../shared/theme.ts";
 import { useWords } from "../../shared/words.tsx";
 import { countVoters, isMember } from "./status.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 const findingTones = { needs: "needs", advice: "waiting", none: "ready" } as const;
 
@@ -46,9 +46,9 @@ export function ClusterSummary({ cluster }: { readonly cluster: ClusterView }) {
           {upgrade !== undefined && <Text>{upgrade}</Text>}
           <Hint className="figures">{numbers.join(" · ")}</Hint>
           {cluster.worstFinding && (
-            <Anchor component={Link} href="/admin" size="sm">
+            <PageLink href="/admin" size="sm">
               {say("findings.show")}
-            </Anchor>
+            </PageLink>
           )}
         </div>
       </Group>

@@ -23,7 +23,7 @@ const resetModes = ["none", "all", "lower"] as const;
  * Offers the access codes for this copier as a download, and imports a file of the copier's page counters.
  */
 export function CopierCodes({ copier: { name, alarm } }: { readonly copier: CopierView }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const params = { copier: name };
   const clearFileInput = useRef<() => void>(null);
   const form = useFields({ reset: "none" });
@@ -40,7 +40,7 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
       <Text size="sm">{say("admin.copier.codes.hint")}</Text>
       <NativeSelectField
         label={say("admin.copier.codes.reset")}
-        data={resetModes.map((each) => ({ value: each, label: say(`admin.copier.codes.reset.${each}`) }))}
+        data={optionsOf("admin.copier.codes.reset", resetModes)}
         {...form.bind("reset")}
       />
       <Group gap="xs">
@@ -57,7 +57,7 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
           accept=".csv,.txt,.tsv,.xlsx,text/csv"
         >
           {(props) => (
-            <Button {...props} loading={isPending} leftSection={<IconFileUpload size={18} aria-hidden />}>
+            <Button {...props} loading={isPending} leftSection={<IconFileUpload aria-hidden />}>
               {say("admin.copier.codes.read")}
             </Button>
           )}

@@ -15,7 +15,7 @@ import { LongSelect } from "../../shared/long-select.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { NameInput } from "../parts/name-input.tsx";
-import { printersQuery, terminalsQuery } from "../parts/queries.ts";
+import { terminalsQuery, usePrinters } from "../parts/queries.ts";
 import { RemoveButton } from "../parts/remove.tsx";
 import { copiersQuery } from "./queries.ts";
 import { useIsInReach } from "../parts/permissions.tsx";
@@ -59,7 +59,7 @@ const toRequestBody = ({ box, ...draft }: Draft) => (box === "" ? draft : { ...d
 const fetchProposal = ({ address }: Draft) => callApi("POST /api/v1/copiers/proposal", { body: { address } });
 
 export function CopierForm({ copier, done }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields<CopierValues>({
     name: copier?.name ?? "",
     ...toDraft(copier),
@@ -94,11 +94,7 @@ export function CopierForm({ copier, done }: Props) {
       <LocationFields form={form} />
       <CountingFields form={form} />
       {copier && draft.interface === "counters" && (
-        <CheckboxField
-          label={say("admin.copier.ignore-scans")}
-          description={say("admin.copier.ignore-scans.hint")}
-          {...form.bind("ignoreScans")}
-        />
+        <CheckboxField {...labelled("admin.copier.ignore-scans")} {...form.bind("ignoreScans")} />
       )}
       <FormFoot label={say(copier ? "page.save" : "admin.copiers.add")}>
         {copier && <RemoveCopierButton copier={copier} done={() => done(name)} />}
@@ -116,8 +112,8 @@ export const hostOf = (uri: string): string =>
   URL.canParse(uri) ? new URL(uri.replace(/^[a-z]+:/, "http:")).hostname : "";
 
 function LocationFields({ form }: PartProps) {
-  const { say, printerName } = useWords();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const { say, printerName, labelled } = useWords();
+  const printers = usePrinters();
   const { data: terminals = [] } = useQuery(terminalsQuery);
   const { data: { boxes = [] } = {} } = useQuery(copiersQuery);
   const isInReach = useIsInReach();
@@ -128,8 +124,7 @@ function LocationFields({ form }: PartProps) {
     <>
       <LongSelect
         isOptional
-        label={say("admin.copier.machine")}
-        description={say("admin.copier.machine.hint")}
+        {...labelled("admin.copier.machine")}
         data={[
           { value: "", label: say("admin.copier.machine.none") },
           ...printers
@@ -162,8 +157,7 @@ function LocationFields({ form }: PartProps) {
       />
       {(boxes.length > 1 || isBoxGone) && (
         <NativeSelectField
-          label={say("admin.copier.box")}
-          description={say("admin.copier.box.hint")}
+          {...labelled("admin.copier.box")}
           data={[
             ...(isBoxGone ? [{ value: box, label: "—" }] : []),
             ...boxes.map(({ id, name }) => ({ value: id, label: name })),
@@ -178,7 +172,7 @@ function LocationFields({ form }: PartProps) {
 
 function CountingFields({ form }: PartProps) {
   const { data: { profiles = [] } = {} } = useQuery(copiersQuery);
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const draft = form.values;
   const matchingProfiles = profiles.filter((profile) => profile.interface === draft.interface);
   const proof = matchingProfiles.find(({ name }) => name === draft.profile)?.proof;
@@ -190,10 +184,7 @@ function CountingFields({ form }: PartProps) {
     <>
       <NativeSelectField
         label={say("admin.copier.interface")}
-        data={copierInterfaces.map((copierInterface) => ({
-          value: copierInterface,
-          label: say(`admin.copier.interface.${copierInterface}`),
-        }))}
+        data={optionsOf("admin.copier.interface", copierInterfaces)}
         value={draft.interface}
         change={(value) =>
           form.setValues({

@@ -79,7 +79,7 @@ interface PanelProps {
 }
 
 function PanelChoices({ panel, change }: PanelProps & { readonly change: (change: Change) => void }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   return (
     <>
       <NativeSelectField
@@ -93,7 +93,7 @@ function PanelChoices({ panel, change }: PanelProps & { readonly change: (change
       />
       <NativeSelectField
         label={say("panel.cards")}
-        data={notations.map((value) => ({ value, label: say(`panel.cards.${value}`) }))}
+        data={optionsOf("panel.cards", notations)}
         value={panel.cards}
         change={(cards) => change({ cards })}
       />

@@ -1,8 +1,7 @@
 // Searches all users' ledger entries by kind, date, amount, user and reason. The filters are kept in the URL.
-import { Anchor, Group, Select, Text } from "@mantine/core";
+import { Group, Select, Text } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { type ReactNode, useMemo } from "react";
-import { Link } from "wouter";
 import type { EntryView } from "../../../daemon/features/credit/routes/entries.ts";
 import { readAmount } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
@@ -12,16 +11,16 @@ import { TextField } from "../../shared/form.tsx";
 import { maximumOf, toSearch } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { Hint, LoadError } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
 import { fetchAllPages, usePages } from "../parts/paging.ts";
 import { accountUrl, endedJobUrl } from "../parts/urls.ts";
-import { nameActor } from "../../../daemon/words/actors.ts";
 import { movementLabelOf } from "../../../daemon/words/movement-label.ts";
+import { buildBookingColumns } from "./statement.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 const kinds = ["charge", "refund", "top-up", "adjustment"] as const;
 const pageSize = 100;
@@ -29,7 +28,7 @@ const maxPageSize = maximumOf("GET /api/v1/ledger/entries", "limit");
 
 /** Searches the ledger. `children` is shown first in the row of filters. */
 export function LedgerSearch({ children }: { readonly children: ReactNode }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { params, put, bind } = useAddressParams();
   const { filter } = useTableView();
   const [search] = useDebouncedValue(toSearch(filter), 200);
@@ -55,7 +54,6 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
       {...(type === "text" ? { inputMode: "decimal" as const } : {})}
     />
   );
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       <Group align="flex-end" gap={8}>
@@ -66,7 +64,7 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
           placeholder={say("entries.every-kind")}
           value={params.get("kind") || null}
           onChange={(kind) => put({ kind })}
-          data={kinds.map((value) => ({ value, label: say(`money.${value}`) }))}
+          data={optionsOf("money", kinds)}
           clearable
           clearButtonProps={{ "aria-label": say("admin.clear") }}
         />
@@ -80,6 +78,7 @@ export function LedgerSearch({ children }: { readonly children: ReactNode }) {
         name={say("admin.page.ledger")}
         columns={buildColumns}
         rows={rows}
+        error={error}
         keyOf={({ id }) => id}
         partial={{ all: fetchAll, more: hasNextPage ? () => void fetchNextPage() : undefined }}
         empty={{ title: say("portal.statement.none"), hint: say("admin.statement.none.hint") }}
@@ -105,16 +104,12 @@ function parseFilter(params: URLSearchParams, search: string, zone: string | und
   });
 }
 
-function buildColumns({ say, money, date, language }: Words): Column<EntryView>[] {
+function buildColumns(words: Words): Column<EntryView>[] {
+  const { say, language } = words;
   const budgetOf = ({ purse }: EntryView): string =>
     purse === undefined || purse === "establishment" ? "" : purseLabel(language, purse);
   return [
-    {
-      key: "at",
-      head: say("admin.statement.at"),
-      text: ({ at }) => date(at),
-      show: ({ at }) => <RelativeTime at={at} />,
-    },
+    { key: "at", head: say("admin.statement.at"), time: ({ at }) => at },
     {
       key: "login",
       head: say("admin.job.user"),
@@ -123,9 +118,7 @@ function buildColumns({ say, money, date, language }: Words): Column<EntryView>[
       show: (entry) => (
         <>
           {entry.login !== "" && (
-            <Anchor component={Link} href={accountUrl(entry.login)}>
-              {entry.userName ?? entry.login}
-            </Anchor>
+            <PageLink href={accountUrl(entry.login)}>{entry.userName ?? entry.login}</PageLink>
           )}
           {budgetOf(entry) !== "" && <Text size="sm">{budgetOf(entry)}</Text>}
         </>
@@ -143,18 +136,6 @@ function buildColumns({ say, money, date, language }: Words): Column<EntryView>[
       text: ({ reason = "", transferNames = reason }) => transferNames,
       cell: ({ reason = "" }) => reason,
     },
-    {
-      key: "by",
-      head: say("admin.statement.by"),
-      text: (entry) => nameActor(language, entry),
-      cell: ({ by }) => by,
-    },
-    {
-      key: "amount",
-      head: say("admin.statement.amount"),
-      text: ({ amount }) => (amount > 0 ? `+${money(amount)}` : money(amount)),
-      amount: ({ amount }) => amount,
-    },
-    { key: "balance", head: say("admin.statement.balance"), amount: ({ balance }) => balance },
+    ...buildBookingColumns(words),
   ];
 }

@@ -28,7 +28,7 @@ export function LedgerPage() {
   );
   return (
     <>
-      <PageHead title={say("admin.page.ledger")} hint={say("admin.ledger.hint")} />
+      <PageHead hint={say("admin.ledger.hint")} />
       <Stack gap="sm">
         <Allowed to="ledger.verify">
           <Verification />

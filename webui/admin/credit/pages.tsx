@@ -17,7 +17,7 @@ export const refundPages: readonly ConsolePage[] = [
     label: "menu.leavers",
     permissions: ["money.correct"],
     help: "money#leavers",
-    Page: lazySection(() => import("./pay-outs.tsx").then((file) => file.PayOutsPage)),
+    Page: lazySection(() => import("./open-balances.tsx").then((file) => file.PayOutsPage)),
   },
   {
     at: "/admin/refunds/debts",
@@ -25,7 +25,7 @@ export const refundPages: readonly ConsolePage[] = [
     permissions: ["money.correct"],
     help: "money#debts",
     fixes: [{ codes: ["debts"], label: "admin.fix.debts" }],
-    Page: lazySection(() => import("./debts.tsx").then((file) => file.DebtsPage)),
+    Page: lazySection(() => import("./open-balances.tsx").then((file) => file.DebtsPage)),
   },
   {
     at: "/admin/refunds/suspense",

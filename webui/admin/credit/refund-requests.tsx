@@ -1,26 +1,25 @@
 // Page of users' refund requests. Each is granted or refused with a reply that the user sees.
-import { Anchor, Button, Group, NumberInput, Stack, Text } from "@mantine/core";
+import { Button, Group, NumberInput, Stack } from "@mantine/core";
 import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useMemo } from "react";
-import { Link } from "wouter";
 import type { RefundRequestView } from "../../../daemon/features/credit/routes/refund-requests.ts";
 import { describeDecision, isGranted } from "../../../daemon/words/refunds.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 export function RefundRequestsPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/refund-requests");
   const aside = useAside();
   const selected = data?.requests.find(({ reservation }) => reservation === aside.open);
@@ -30,20 +29,19 @@ export function RefundRequestsPage() {
       data?.requests.toSorted((a, b) => Number(a.decision !== undefined) - Number(b.decision !== undefined)),
     [data],
   );
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.refunds")} hint={say("refunds.hint")} />
+      <PageHead hint={say("refunds.hint")} />
       <Stack>
         <Allowed to="settings.change">
           <TransfersSwitch />
         </Allowed>
         <DataTable
-          name={say("admin.page.refunds")}
-          columns={buildColumns(words, aside.addressOf)}
+          columns={buildColumns}
           rows={rows}
+          error={error}
           keyOf={({ reservation }) => reservation}
-          empty={{ title: say("refunds.none"), hint: say("refunds.none.hint") }}
+          empty="refunds.none"
         />
       </Stack>
       <Aside title={selected?.name ?? ""} close={aside.close}>
@@ -62,18 +60,9 @@ function TransfersSwitch() {
   );
 }
 
-const buildColumns = (
-  { say, money, date, when, language }: Words,
-  addressOf: AsideControls["addressOf"],
-): Column<RefundRequestView>[] => [
-  { key: "name", head: say("payments.person"), link: ({ reservation }) => addressOf(reservation) },
-  {
-    key: "at",
-    head: say("payments.at"),
-    text: ({ at }) => date(at),
-    show: ({ at }) => <Text title={date(at)}>{when(at)}</Text>,
-    sort: ({ at }) => at,
-  },
+const buildColumns = ({ say, money, language }: Words): Column<RefundRequestView>[] => [
+  { key: "name", head: say("payments.person"), link: ({ reservation }) => drawerUrl(reservation) },
+  { key: "at", head: say("payments.at"), time: ({ at }) => at },
   { key: "title", head: say("refunds.document") },
   {
     key: "pages",
@@ -113,9 +102,9 @@ function DecisionForm({ request, done }: { readonly request: RefundRequestView; 
         facts={[
           [
             say("refunds.document"),
-            <Anchor key="job" component={Link} href={endedJobUrl(job)}>
+            <PageLink key="job" href={endedJobUrl(job)}>
               {title || say("portal.untitled")}
-            </Anchor>,
+            </PageLink>,
           ],
           [say("pay.refund.pages"), say("refunds.pages", { n: requestedPages, printed })],
           [say("payments.amount"), money(price)],

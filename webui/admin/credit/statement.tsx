@@ -1,15 +1,14 @@
 // Table of one account's ledger entries, newest first, with the balance after each.
-import { Anchor, Text } from "@mantine/core";
-import { Link } from "wouter";
+import { Text } from "@mantine/core";
 import type { StatementRow } from "../../../daemon/features/credit/routes/ledger.ts";
 import { movementLabelOf } from "../../../daemon/words/movement-label.ts";
 import { useApi } from "../../shared/queries.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
-import { Hint, LoadError } from "../../shared/states.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 const maxRows = 1000;
 
@@ -19,27 +18,22 @@ export function AccountStatement({ of }: { readonly of: string }) {
     params: { login: of },
     query: { limit: maxRows },
   });
-  if (error && !data) return <LoadError error={error} />;
   return (
     <DataTable
       name={say("admin.statement.of", { login: of })}
       columns={buildColumns}
       rows={data?.rows}
+      error={error}
       keyOf={({ id }) => id}
       empty={{ title: say("portal.statement.none"), hint: say("admin.statement.none.hint") }}
     />
   );
 }
 
-function buildColumns({ say, money, date, printerName, language }: Words): Column<StatementRow>[] {
+function buildColumns(words: Words): Column<StatementRow>[] {
+  const { say, printerName } = words;
   return [
-    {
-      key: "at",
-      head: say("admin.statement.at"),
-      text: ({ at }) => date(at),
-      show: ({ at }) => <RelativeTime at={at} />,
-      sort: ({ at }) => at,
-    },
+    { key: "at", head: say("admin.statement.at"), time: ({ at }) => at },
     {
       key: "kind",
       head: say("admin.statement.kind"),
@@ -51,11 +45,11 @@ function buildColumns({ say, money, date, printerName, language }: Words): Colum
         <div>
           <Text>{say(movementLabelOf(row))}</Text>
           {job !== undefined && title !== undefined && (
-            <Anchor component={Link} href={endedJobUrl(job)} size="sm" lineClamp={2} dir="auto">
+            <PageLink href={endedJobUrl(job)} size="sm" lineClamp={2} dir="auto">
               {[title || say("portal.untitled"), printer && printerName(printer)]
                 .filter((part) => part !== undefined)
                 .join(" · ")}
-            </Anchor>
+            </PageLink>
           )}
           {reason !== undefined && (
             <Hint lineClamp={2} dir="auto">
@@ -65,18 +59,27 @@ function buildColumns({ say, money, date, printerName, language }: Words): Colum
         </div>
       ),
     },
-    {
-      key: "by",
-      head: say("admin.statement.by"),
-      text: (row) => nameActor(language, row),
-      cell: ({ by }) => by,
-    },
-    {
-      key: "amount",
-      head: say("admin.statement.amount"),
-      text: ({ amount }) => (amount > 0 ? `+${money(amount)}` : money(amount)),
-      amount: ({ amount }) => amount,
-    },
-    { key: "balance", head: say("admin.statement.balance"), amount: ({ balance }) => balance },
+    ...buildBookingColumns(words),
   ];
 }
+
+/** Who booked an entry, its amount, and the balance after it. */
+export const buildBookingColumns = ({
+  say,
+  money,
+  language,
+}: Words): Column<Pick<StatementRow, "by" | "byName" | "amount" | "balance">>[] => [
+  {
+    key: "by",
+    head: say("admin.statement.by"),
+    text: (row) => nameActor(language, row),
+    cell: ({ by }) => by,
+  },
+  {
+    key: "amount",
+    head: say("admin.statement.amount"),
+    text: ({ amount }) => (amount > 0 ? `+${money(amount)}` : money(amount)),
+    amount: ({ amount }) => amount,
+  },
+  { key: "balance", head: say("admin.statement.balance"), amount: ({ balance }) => balance },
+];

@@ -1,7 +1,6 @@
 // Page of the suspense account. The administrator books each row to its payer, or writes it off.
-import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useState } from "react";
-import { Link } from "wouter";
 import { useApiAction } from "../../shared/actions.ts";
 import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { ReasonForm } from "../parts/reason-form.tsx";
@@ -13,6 +12,7 @@ import type { Body } from "../../shared/api.ts";
 import { useApi } from "../../shared/queries.ts";
 import { EmptyState } from "../../shared/empty.tsx";
 import { PageHead } from "../parts/page-head.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 const clearingRoute = "POST /api/v1/ledger/suspense/clearings";
 
@@ -22,7 +22,7 @@ export function SuspensePage() {
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.suspense")} hint={say("suspense.hint")} />
+      <PageHead hint={say("suspense.hint")} />
       {data?.count === 0 && <EmptyState title={say("suspense.none")}>{say("suspense.none.hint")}</EmptyState>}
       {data && data.count > 0 && (
         <Section title={say("suspense.total", { n: data.count, amount: money(data.total) })}>
@@ -63,9 +63,9 @@ function SuspendedRow({ entry }: { readonly entry: SuspendedRowView }) {
             <span className="figures">{amount}</span>
             {" · "}
             {person ? (
-              <Anchor component={Link} href={accountUrl(person.login)} underline="always" inherit>
+              <PageLink href={accountUrl(person.login)} underline="always" inherit>
                 {name}
-              </Anchor>
+              </PageLink>
             ) : (
               name
             )}

@@ -5,7 +5,6 @@ import type { VatMonthView } from "../../../daemon/features/credit/routes/receip
 import { formatPercent } from "../../../daemon/words/format.ts";
 import { useApi } from "../../shared/queries.ts";
 import { SelectField } from "../../shared/select-field.tsx";
-import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -19,16 +18,16 @@ export function VatPage() {
   const [currentYear] = useState(() => new Date().getFullYear());
   const year = Number(search.get("year") ?? currentYear);
   const { data, error } = useApi("GET /api/v1/ledger/vat", { query: { year } });
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.vat")} hint={say("admin.vat.hint")} />
+      <PageHead hint={say("admin.vat.hint")} />
       <DataTable
         name={`${say("admin.page.vat")} ${year}`}
         columns={buildColumns}
         rows={data?.months}
+        error={error}
         keyOf={({ month, permille }) => `${month} ${permille}`}
-        empty={{ title: say("admin.vat.none"), hint: say("admin.vat.none.hint") }}
+        empty="admin.vat.none"
         tools={
           <SelectField
             w={110}
@@ -43,7 +42,7 @@ export function VatPage() {
   );
 }
 
-function buildColumns({ say, count, language }: Words): Column<VatMonthView>[] {
+function buildColumns({ say, language }: Words): Column<VatMonthView>[] {
   return [
     { key: "month", head: say("admin.vat.month") },
     {
@@ -53,14 +52,7 @@ function buildColumns({ say, count, language }: Words): Column<VatMonthView>[] {
       sort: ({ permille }) => permille,
       figures: true,
     },
-    {
-      key: "receipts",
-      head: say("admin.vat.receipts"),
-      text: ({ receipts }) => count(receipts),
-      sort: ({ receipts }) => receipts,
-      cell: ({ receipts }) => receipts,
-      figures: true,
-    },
+    { key: "receipts", head: say("admin.vat.receipts"), quantity: ({ receipts }) => receipts },
     { key: "net", head: say("portal.receipt.net"), amount: ({ net }) => net },
     { key: "vat", head: say("admin.vat.amount"), amount: ({ amount }) => amount },
     { key: "total", head: say("portal.receipt.total"), amount: ({ net, amount }) => net + amount },

@@ -49,14 +49,10 @@ export function DevicesPage() {
   const tiles = [...new Map(rows.flatMap((row) => row.tiles).map((tile) => [tile.key, tile])).values()];
   return (
     <>
-      <PageHead
-        title={say("admin.page.devices")}
-        beside={isLoaded && say("devices.count", { n: tiles.filter(({ offer }) => !offer).length })}
-      >
+      <PageHead beside={isLoaded && say("devices.count", { n: tiles.filter(({ offer }) => !offer).length })}>
         <DeviceMenus />
       </PageHead>
       <DataTable<Row>
-        name={say("admin.page.devices")}
         columns={buildColumns}
         rows={isLoaded && (params.has("look") ? rows.filter(isUrgent) : rows)}
         keyOf={({ key }) => key}
@@ -123,7 +119,7 @@ function DeviceMenus() {
       {kinds.length > 0 && (
         <Menu position="bottom-end" shadow="md" withinPortal={false}>
           <Menu.Target>
-            <Button variant="default" leftSection={<IconPlus size={18} aria-hidden />}>
+            <Button variant="default" leftSection={<IconPlus aria-hidden />}>
               {say("devices.add")}
             </Button>
           </Menu.Target>

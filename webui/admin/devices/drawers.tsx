@@ -1,6 +1,6 @@
 // The drawers over the table of places: the forms that add a device, and the records that have no page.
-import { Anchor, Stack } from "@mantine/core";
-import { Link, Redirect, useLocation, useSearchParams } from "wouter";
+import { Stack } from "@mantine/core";
+import { Redirect, useLocation, useSearchParams } from "wouter";
 import type { DevicePlace } from "../../../daemon/features/terminals/routes/site-devices.ts";
 import { useWords } from "../../shared/words.tsx";
 import { CopierForm } from "../copiers/copier-form.tsx";
@@ -13,6 +13,7 @@ import { PrinterForm } from "../printers/printer-form.tsx";
 import { TerminalScreens } from "../terminals/screens.tsx";
 import { DeviceRecord, TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function DeviceDrawers({ places }: { readonly places: readonly DevicePlace[] }) {
   const { say } = useWords();
@@ -43,9 +44,9 @@ export function DeviceDrawers({ places }: { readonly places: readonly DevicePlac
                 <DeviceRecord key={device.box} terminal={terminal} device={device} />
               ))}
               <Allowed to="equipment.change">
-                <Anchor component={Link} href={addressOf(terminal.name)} size="sm">
+                <PageLink href={addressOf(terminal.name)} size="sm">
                   {say("admin.fix.terminal")}
-                </Anchor>
+                </PageLink>
               </Allowed>
             </Stack>
           ) : (

@@ -3,7 +3,7 @@ import { Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useMemo, useState } from "react";
 import type { AboutView, PackageView } from "../../../daemon/features/diagnosis/routes/about.ts";
-import { formatBytes, formatDuration } from "../../../daemon/words/format.ts";
+import { formatDuration } from "../../../daemon/words/format.ts";
 import { useApi } from "../../shared/queries.ts";
 import { LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -19,7 +19,7 @@ export function AboutPage() {
   if (error && !about) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.about")} hint={say("about.hint")} />
+      <PageHead hint={say("about.hint")} />
       <Stack>
         <SimpleGrid cols={{ base: 1, lg: 2 }}>
           <Section title={say("about.quoin")}>
@@ -55,9 +55,9 @@ function VersionFacts({ about }: { readonly about: AboutView }) {
 }
 
 function InstallationFacts({ about }: { readonly about: AboutView }) {
-  const { say, language } = useWords();
-  const free = formatBytes(language, about.disk.free);
-  const total = formatBytes(language, about.disk.total);
+  const { say, fileSize } = useWords();
+  const free = fileSize(about.disk.free);
+  const total = fileSize(about.disk.total);
   return (
     <Facts
       facts={[
@@ -107,7 +107,7 @@ function Packages() {
           columns={columns}
           rows={data?.packages}
           keyOf={({ name, version }) => `${name}@${version}`}
-          empty={{ title: say("about.packages.none"), hint: say("about.packages.none.hint") }}
+          empty="about.packages.none"
         />
       )}
     </Section>

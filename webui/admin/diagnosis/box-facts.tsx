@@ -1,15 +1,13 @@
 // Shows in plain words whether the box is working, with its detailed status figures.
 import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
-import { formatBytes } from "../../../daemon/words/format.ts";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 
 /** Shows the condition of the box. */
 export function BoxFacts({ status }: { readonly status: StatusView }) {
-  const { say, date, when, language } = useWords();
+  const { say, date, when, fileSize } = useWords();
   const { store, books, spool } = status;
-  const formatSize = (bytes: number): string => formatBytes(language, bytes);
   const isLedgerHealthy = books.verified?.ok !== false && books.problem === undefined;
   const verificationText = books.verified
     ? say("admin.box.verified", { at: when(books.verified.at) })
@@ -32,8 +30,8 @@ export function BoxFacts({ status }: { readonly status: StatusView }) {
   );
   const documents = say("admin.box.spool", {
     n: spool.jobs,
-    size: formatSize(spool.bytes),
-    free: formatSize(spool.free),
+    size: fileSize(spool.bytes),
+    free: fileSize(spool.free),
   });
   return (
     <Facts
@@ -43,11 +41,11 @@ export function BoxFacts({ status }: { readonly status: StatusView }) {
         [say("admin.box.started"), when(status.startedAt)],
         [say("admin.box.now"), date(status.now)],
         [say("admin.box.accounts"), accounts],
-        [say("admin.box.store"), say("admin.box.entries", { n: store.keys, size: formatSize(store.bytes) })],
+        [say("admin.box.store"), say("admin.box.entries", { n: store.keys, size: fileSize(store.bytes) })],
         [say("admin.box.books"), ledger],
         [say("admin.box.rows"), say("admin.box.rows.of", { n: books.rows, behind: books.behind })],
         [say("admin.box.documents"), documents],
-        [say("admin.box.memory"), formatSize(status.memoryBytes)],
+        [say("admin.box.memory"), fileSize(status.memoryBytes)],
         [say("admin.box.http"), status.http],
         [say("admin.box.ipp"), status.ipp],
         [say("admin.box.ipps"), status.ipps ?? say("admin.box.no-ipps")],

@@ -59,10 +59,7 @@ export function LogPage() {
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead
-        title={say("admin.page.log")}
-        hint={data?.from === undefined ? say("log.hint") : say("log.from", { at: date(data.from) })}
-      >
+      <PageHead hint={data?.from === undefined ? say("log.hint") : say("log.from", { at: date(data.from) })}>
         <Allowed to="box.see">
           <DownloadLink href={apiUrl("GET /api/v1/diagnostics")}>{say("log.diagnostics")}</DownloadLink>
         </Allowed>
@@ -135,14 +132,14 @@ function toLogFilter({ level, part, q, from, until }: LogSelection, zone: string
 }
 
 function LogFilters({ chosen, choose }: ReturnType<typeof useLogSelection>) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   return (
     <Group align="flex-end">
       <NativeSelectField
         w={130}
         label={say("log.level")}
         value={chosen.level}
-        data={levels.map((value) => ({ value, label: say(`log.level.${value}`) }))}
+        data={optionsOf("log.level", levels)}
         change={(chosen) => choose({ level: chosen })}
       />
       <TextField

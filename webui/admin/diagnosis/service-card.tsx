@@ -1,5 +1,5 @@
 // The card of one service: its state, three facts, and its test.
-import { Button, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import {
   IconAddressBook,
   IconArchive,
@@ -16,7 +16,6 @@ import {
   IconScan,
   IconTicket,
 } from "@tabler/icons-react";
-import { Link } from "wouter";
 import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
 import { formatRecent } from "../../../daemon/words/recent.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -28,6 +27,7 @@ import { settingGroupUrl, settingUrl, thisBoxUrl } from "../parts/urls.ts";
 import { Facts } from "../parts/facts.tsx";
 import { SettingGroupLink } from "../parts/setting-link.tsx";
 import { TaskCard, TaskLink } from "../parts/task-card.tsx";
+import { LinkButton } from "../../shared/links.tsx";
 
 interface ServicePlace {
   readonly Icon: typeof IconMail;
@@ -84,9 +84,9 @@ export function ServiceCard({
       facts={<ServiceFacts service={service} error={trial.error} />}
     >
       {fix && fix !== at && (
-        <Button component={Link} href={fix} size="xs" variant="default">
+        <LinkButton href={fix} size="xs">
           {say("service.fix")}
-        </Button>
+        </LinkButton>
       )}
       {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
         <ActionButton action={trial} size="xs">

@@ -2,7 +2,7 @@
 import { Anchor, Skeleton, Text } from "@mantine/core";
 import { IconPlayerPlay, IconLayoutNavbar, IconPrinter } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { Link, Redirect, useSearchParams } from "wouter";
+import { Redirect, useSearchParams } from "wouter";
 import type { ServiceName, ServiceView } from "../../../daemon/features/diagnosis/routes/services.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -20,6 +20,7 @@ import { QuietLine, TaskCard, TaskLink } from "../parts/task-card.tsx";
 import { type TabTopic, tabTopics } from "../../../daemon/words/place-kinds.ts";
 import { establishmentQuery } from "../../shared/establishment-query.ts";
 import { topicUrls } from "../parts/tab-topics.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 /**
  * Shows the services. A URL with `?q=` is a search for a setting, and is redirected to that setting or its
@@ -51,7 +52,7 @@ function Services() {
         {...(data && { beside: n === 0 ? count : say("service.count.troubled", { on: count, n }) })}
       >
         {testable.length > 0 && (
-          <ActionButton action={testAll} leftSection={<IconPlayerPlay size={16} aria-hidden />}>
+          <ActionButton action={testAll} leftSection={<IconPlayerPlay aria-hidden />}>
             {say("service.test-all")}
           </ActionButton>
         )}
@@ -122,9 +123,9 @@ function HiddenTabs() {
         key={topic}
         Icon={IconLayoutNavbar}
         title={
-          <Anchor component={Link} href={topicUrls[topic]} id={`tab-${topic}`} inherit c="inherit">
+          <PageLink href={topicUrls[topic]} id={`tab-${topic}`} inherit c="inherit">
             {say(`place.tab.${topic}`)}
-          </Anchor>
+          </PageLink>
         }
       >
         {toggle.variables === topic && <ProblemNotice error={toggle.error} />}

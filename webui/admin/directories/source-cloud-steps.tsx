@@ -1,10 +1,9 @@
 // Says where to click at Microsoft or Google, so that the box can read people there and they can sign in.
-import { Anchor } from "@mantine/core";
-import { Link } from "wouter";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Steps } from "./steps.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 type Cloud = NonNullable<SourceView["cloud"]>;
 
@@ -36,9 +35,9 @@ export function SignInSteps({ cloud }: { readonly cloud: Cloud }) {
   return (
     <Steps title={say("source.steps.sign-in")} steps={steps} isOpen={false}>
       <CopyField label={say("services.address.oidc")} value={issuerOf(cloud)} />
-      <Anchor component={Link} href="/admin/sign-in" size="sm">
+      <PageLink href="/admin/sign-in" size="sm">
         {say("source.steps.sign-in.open")}
-      </Anchor>
+      </PageLink>
     </Steps>
   );
 }

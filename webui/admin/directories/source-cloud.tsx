@@ -104,15 +104,14 @@ function GoogleCredentials({
   change,
   password,
 }: CredentialProps<Extract<Cloud, { preset: "google" }>>) {
-  const { say } = useWords();
+  const { labelled } = useWords();
   return (
     <>
       <GoogleKey {...password} />
       <GoogleDelegation secret={password.value} scopes={Object.values(googleDirectoryScopes).join(",")} />
       <TextField
         type="email"
-        label={say("source.cloud.administrator")}
-        description={say("source.cloud.administrator.hint")}
+        {...labelled("source.cloud.administrator")}
         {...bindParts(cloud, change, "cloud.")("administrator")}
         {...requiredText}
       />
@@ -128,11 +127,10 @@ interface ChoiceProps {
 
 /** Takes groups and units one a line, because their names can hold commas. */
 function ChoiceInput({ field, value, change }: ChoiceProps) {
-  const { say } = useWords();
+  const { labelled } = useWords();
   return (
     <Textarea
-      label={say(`source.cloud.${field}`)}
-      description={say(`source.cloud.${field}.hint`)}
+      {...labelled(`source.cloud.${field}`)}
       defaultValue={value.join("\n")}
       onChange={(event) => change(event.currentTarget.value.split("\n").flatMap((line) => line.trim() || []))}
       autosize

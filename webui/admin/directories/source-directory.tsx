@@ -112,7 +112,7 @@ export function DirectoryFields({
 
 /** Fields for the directory's address, bind account and search base. */
 function ConnectionFields({ directory, change, password }: Omit<Props, "source" | "domains">) {
-  const { say } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   const { address, preset, account = "" } = directory;
   const bind = bindParts(directory, change, "directory.");
   return (
@@ -121,11 +121,10 @@ function ConnectionFields({ directory, change, password }: Omit<Props, "source" 
         label={say("source.preset")}
         value={preset}
         change={(value) => change({ ...directory, attributes: {}, preset: value })}
-        data={directoryPresets.map((value) => ({ value, label: say(`source.preset.${value}`) }))}
+        data={optionsOf("source.preset", directoryPresets)}
       />
       <TextField
-        label={say("source.address")}
-        description={say("source.address.hint")}
+        {...labelled("source.address")}
         {...bind("address")}
         onBlur={() =>
           address !== "" &&
@@ -145,15 +144,9 @@ function ConnectionFields({ directory, change, password }: Omit<Props, "source" 
           placeholder={password.isSaved ? say("source.password.kept") : ""}
           value={password.value}
           change={password.change}
-          autoComplete="new-password"
         />
       </SimpleGrid>
-      <TextField
-        label={say("source.base")}
-        description={say("source.base.hint")}
-        {...bind("base")}
-        {...requiredText}
-      />
+      <TextField {...labelled("source.base")} {...bind("base")} {...requiredText} />
     </>
   );
 }
@@ -171,9 +164,9 @@ function ServerProblem({
   const { say } = useWords();
   if (!trust || fingerprint === undefined) return <ErrorAlert role="alert">{sentence}</ErrorAlert>;
   return (
-    <Alert color="red" title={sentence} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+    <Alert color="red" title={sentence}>
       <Stack gap="xs" align="flex-start">
-        <Text size="sm" style={{ overflowWrap: "anywhere" }}>
+        <Text size="sm" className="wraps">
           {say("source.trust.hint", { fingerprint })}
         </Text>
         <Button variant="default" onClick={() => trust(fingerprint, server)}>
@@ -215,7 +208,7 @@ function SampleUser({ person }: { readonly person: TrialResult["people"][number]
     (fact) => fact,
   );
   return (
-    <div style={{ overflowWrap: "anywhere" }}>
+    <div className="wraps">
       <Text size="sm">
         <b>{name || login}</b>
         {name !== "" && ` · ${login}`}
@@ -263,7 +256,7 @@ function AttributeMapping({
   change,
   attributes,
 }: Pick<Props, "directory" | "change"> & Pick<TrialResult, "attributes">) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const { data: knownPresets } = useQuery(presetsQuery);
   const preset = knownPresets?.find(({ name }) => name === directory.preset);
   const bind = bindOptionalTexts(directory, change);
@@ -277,12 +270,7 @@ function AttributeMapping({
       />
       <FieldMapping options={directory} change={change} usual={preset?.attributes} suggestions={attributes} />
 
-      <TextField
-        label={say("source.group-base")}
-        description={say("source.group-base.hint")}
-        {...bind("groupBase")}
-        isVerbatim
-      />
+      <TextField {...labelled("source.group-base")} {...bind("groupBase")} isVerbatim />
       <TextareaField
         label={say("source.authority")}
         {...bind("authority")}
@@ -322,7 +310,7 @@ export function FieldMapping<Options extends Pick<Directory, "attributes" | "gro
   suggestions,
   without = [],
 }: FieldMappingProps<Options>) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const values: typeof usual = { ...usual, ...options.attributes };
   return (
     <>
@@ -344,11 +332,7 @@ export function FieldMapping<Options extends Pick<Directory, "attributes" | "gro
             />
           ))}
       </SimpleGrid>
-      <TextField
-        label={say("source.group-names")}
-        description={say("source.group-names.hint")}
-        {...bindOptionalTexts(options, change)("groupNames")}
-      />
+      <TextField {...labelled("source.group-names")} {...bindOptionalTexts(options, change)("groupNames")} />
     </>
   );
 }

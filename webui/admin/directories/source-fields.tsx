@@ -6,11 +6,10 @@ import { type NameAndTitle, TitledNameInput } from "../parts/name-input.tsx";
 import { bindParts } from "../../shared/fields.ts";
 
 export function DomainsField({ value, change }: Bound<string>) {
-  const { say } = useWords();
+  const { labelled } = useWords();
   return (
     <TextField
-      label={say("source.domains")}
-      description={say("source.domains.hint")}
+      {...labelled("source.domains")}
       value={value}
       change={change}
       maxLength={
@@ -25,9 +24,7 @@ export function DomainsField({ value, change }: Bound<string>) {
 export function SourceNameField({ value, change, isNew }: Bound<NameAndTitle> & { readonly isNew: boolean }) {
   const { say } = useWords();
   if (isNew) return <TitledNameInput value={value} change={change} hint={say("source.name.hint")} />;
-  return (
-    <TextField label={say("place.title")} {...bindParts(value, change, "")("title")} autoComplete="off" />
-  );
+  return <TextField label={say("place.title")} {...bindParts(value, change, "")("title")} />;
 }
 
 /** A source's password, secret or key. Left empty, the one that the box keeps stays. */

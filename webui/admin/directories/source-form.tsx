@@ -38,7 +38,7 @@ const kinds = ["directory", "entra", "google", "scim", "list"] as const;
 type Kind = (typeof kinds)[number];
 
 export function SourceForm({ source, done }: Props) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const [kind, setKind] = useState<Kind>(
     source?.cloud?.preset ?? (source?.kind === "list" || source?.kind === "scim" ? source.kind : "directory"),
   );
@@ -49,7 +49,7 @@ export function SourceForm({ source, done }: Props) {
           aria-label={say("source.kind")}
           value={kind}
           onChange={(value) => setKind(kinds.find((each) => each === value) ?? kind)}
-          data={kinds.map((value) => ({ value, label: say(`source.kind.${value}`) }))}
+          data={optionsOf("source.kind", kinds)}
         />
       )}
       {kind === "list" ? (
@@ -167,7 +167,7 @@ function listConflictFields(
  * The box rereads the file whenever it changes.
  */
 function ListForm({ source, done }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const { group: storedGroup = "", ...stored } = source?.list ?? {};
   const form = useFields({
     naming: { name: source?.name ?? "", title: source?.title ?? "" },
@@ -200,11 +200,7 @@ function ListForm({ source, done }: Props) {
         {...form.bind("creditAs")}
         isOptional
       />
-      <GroupInput
-        label={say("import.group")}
-        description={say("import.group.hint")}
-        {...form.bind("group")}
-      />
+      <GroupInput {...labelled("import.group")} {...form.bind("group")} />
       {list ? (
         <SourceListPreview
           source={name}
@@ -218,8 +214,7 @@ function ListForm({ source, done }: Props) {
         <ListFileButton isDisabled={name === ""} choose={setList} />
       )}
       <TextField
-        label={say("source.file")}
-        description={say("source.file.hint")}
+        {...labelled("source.file")}
         {...form.bind("file")}
         placeholder={name === "" ? "" : `${name}.csv`}
         maxLength={maxLengthOf("PUT /api/v1/sources/{source}", "list.file")}

@@ -70,7 +70,7 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
       <Group gap="xs">
         <Button
           variant="default"
-          leftSection={<IconRefresh size={18} aria-hidden />}
+          leftSection={<IconRefresh aria-hidden />}
           loading={sync.isPending || isRunning}
           onClick={() => {
             preview.reset();
@@ -79,7 +79,7 @@ export function SourceLastRun({ source }: { readonly source: SourceView }) {
         >
           {say("source.read")}
         </Button>
-        <ActionButton action={preview} leftSection={<IconListSearch size={18} aria-hidden />}>
+        <ActionButton action={preview} leftSection={<IconListSearch aria-hidden />}>
           {say("source.preview")}
         </ActionButton>
       </Group>
@@ -155,11 +155,7 @@ function MassClosureWarning({ source, leavers }: { readonly source: string; read
   const confirmClosure = useApiAction("POST /api/v1/sources/{source}/runs", { params, body: { leavers } });
   const { left } = preview.data ?? {};
   return (
-    <Alert
-      color="red"
-      title={say("source.brake", { n: leavers })}
-      styles={{ title: { color: "var(--mantine-color-text)" } }}
-    >
+    <Alert color="red" title={say("source.brake", { n: leavers })}>
       <Stack gap="xs" align="flex-start">
         <Text size="sm">
           {say("source.brake.hint")} {say("source.brake.credit")}

@@ -94,7 +94,7 @@ function Token({ source }: Pick<Props, "source">) {
         <ActionButton
           action={make}
           variant={token ? "default" : "filled"}
-          leftSection={<IconKey size={18} aria-hidden />}
+          leftSection={<IconKey aria-hidden />}
         >
           {say(token ? "source.scim.token.replace" : "source.scim.token.make")}
         </ActionButton>

@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function FallbacksField({ directory, change }: Props) {
-  const { say } = useWords();
+  const { labelled } = useWords();
   const { fallbacks: before = [], ...rest } = directory;
   const [text, setText] = useState(before.map(({ address }) => address).join(", "));
   const scheme = directory.address.startsWith("ldap://") ? "ldap://" : "ldaps://";
@@ -29,8 +29,7 @@ export function FallbacksField({ directory, change }: Props) {
   };
   return (
     <TextField
-      label={say("source.fallbacks")}
-      description={say("source.fallbacks.hint")}
+      {...labelled("source.fallbacks")}
       value={text}
       change={type}
       maxLength={

@@ -1,44 +1,38 @@
 // Page of user sources (directories and list files): shows each one's last sync, and its settings in a
 // drawer.
-import { Button, Group, Text } from "@mantine/core";
+import { Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { SourceView } from "../../../daemon/features/directories/routes/sources.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { RelativeTime } from "../../shared/relative-time.tsx";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { UserImportButton } from "../lists/import-people.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { topicUrls, useHiddenTabs } from "../parts/tab-topics.ts";
 import { sourcesQuery } from "./queries.ts";
 import { SourceForm } from "./source-form.tsx";
 import { describeSourceState, SourceLastRun, toneOfSource } from "./source-run.tsx";
+import { LinkButton } from "../../shared/links.tsx";
 
 export function SourcesPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data: sources, error } = useQuery(sourcesQuery);
   const aside = useAside();
   const hiddenTabs = useHiddenTabs();
   const selected = sources?.find(({ name }) => name === aside.open);
-  if (error && !sources) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.sources")} hint={say("source.hint")}>
-        <Button component={Link} href="/admin/accounts?show=left" variant="default">
-          {say("source.leavers")}
-        </Button>
+      <PageHead hint={say("source.hint")}>
+        <LinkButton href="/admin/accounts?show=left">{say("source.leavers")}</LinkButton>
         {!hiddenTabs.includes("new-year") && (
           <Allowed to="local.change">
-            <Button component={Link} href={topicUrls["new-year"]} variant="default">
-              {say("admin.page.school-year")}
-            </Button>
+            <LinkButton href={topicUrls["new-year"]}>{say("admin.page.school-year")}</LinkButton>
           </Allowed>
         )}
         <UserImportButton />
@@ -46,11 +40,11 @@ export function SourcesPage() {
       </PageHead>
       <ActivityOffer />
       <DataTable
-        name={say("admin.page.sources")}
-        columns={buildColumns(words, aside.addressOf)}
+        columns={buildColumns}
         rows={sources}
+        error={error}
         keyOf={({ name }) => name}
-        empty={{ title: say("source.none"), hint: say("source.none.hint") }}
+        empty="source.none"
       />
       <Aside title={say("source.add")} opened={aside.adding} close={aside.close} size={640}>
         <SourceForm done={(name) => (name === undefined ? aside.close() : aside.show(name))} />
@@ -69,7 +63,7 @@ export function SourcesPage() {
   );
 }
 
-function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Column<SourceView>[] {
+function buildColumns(words: Words): Column<SourceView>[] {
   const { say } = words;
   const describeCounts = ({ run }: SourceView): string =>
     run?.problem?.sentence ?? (run?.counts ? say("source.people", { n: run.counts.read }) : "");
@@ -78,7 +72,7 @@ function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Colu
       key: "name",
       head: say("admin.name"),
       text: ({ name, title = name }) => title,
-      link: ({ name }) => addressOf(name),
+      link: ({ name }) => drawerUrl(name),
     },
     {
       key: "state",
@@ -95,7 +89,6 @@ function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Colu
       key: "counts",
       head: say("admin.page.accounts"),
       text: describeCounts,
-      show: (source) => <Text size="sm">{describeCounts(source)}</Text>,
     },
     {
       key: "address",

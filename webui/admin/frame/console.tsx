@@ -17,6 +17,7 @@ import { RefusalLink } from "../parts/setting-link.tsx";
 import { RefusalLinkContext } from "../../shared/states.tsx";
 import { PageTop } from "./page-top.tsx";
 import { LonePage } from "../parts/lone-page.tsx";
+import { PageTitleContext } from "../../shared/page-title.ts";
 
 const NeedsSecondFactor = lazySection(() =>
   import("../sign-in/needs-second-factor.tsx").then((file) => file.SecondFactorRequiredPage),
@@ -30,6 +31,7 @@ export function Console() {
 }
 
 function ConsoleLayout() {
+  const { say } = useWords();
   const [path] = useLocation();
   const may = usePermissions();
   const permittedPages = [...consolePages, ...recordPages].filter((page) => mayOpenPage(page, may));
@@ -40,9 +42,11 @@ function ConsoleLayout() {
         <FindFixContext value={findFix}>
           <RefusalLinkContext value={RefusalLink}>
             <Switch>
-              {permittedPages.map(({ at, Page }) => (
+              {permittedPages.map(({ at, title, Page }) => (
                 <Route key={at} path={at}>
-                  <Page />
+                  <PageTitleContext value={title ? say(title) : ""}>
+                    <Page />
+                  </PageTitleContext>
                 </Route>
               ))}
               <Route>

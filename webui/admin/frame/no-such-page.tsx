@@ -1,10 +1,10 @@
 // Leads on from an address that has moved, or says that there is no such page.
-import { Anchor } from "@mantine/core";
-import { Link, Redirect, useLocation, useSearchParams } from "wouter";
+import { Redirect, useLocation, useSearchParams } from "wouter";
 import { EmptyState } from "../../shared/empty.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { findNewAddress } from "../moved-pages.ts";
 import { PageHead } from "../parts/page-head.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function NoSuchPage() {
   const { say } = useWords();
@@ -14,9 +14,7 @@ export function NoSuchPage() {
     <>
       <PageHead title={say("admin.nowhere")} />
       <EmptyState title={say("admin.nowhere.title")}>
-        <Anchor component={Link} href="/admin">
-          {say("admin.nowhere.home")}
-        </Anchor>
+        <PageLink href="/admin">{say("admin.nowhere.home")}</PageLink>
       </EmptyState>
     </>
   );

@@ -1,6 +1,5 @@
 // One quiet line under a tab, with the search's actions that people look for there but that stand elsewhere.
-import { Anchor } from "@mantine/core";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
 import { useAddressParams } from "../../shared/address.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -13,6 +12,7 @@ import { usePermissions } from "../parts/permissions.tsx";
 import { useHiddenTabs } from "../parts/tab-topics.ts";
 import { accountUrl } from "../parts/urls.ts";
 import classes from "./navigation.module.css";
+import { PageLink } from "../../shared/links.tsx";
 
 const PersonSelect = lazySection(() =>
   import("../parts/person-select.tsx").then((file) => file.PersonSelect),
@@ -58,9 +58,9 @@ export function RelatedActs({ tab }: { readonly tab: MenuTab }) {
     <div className={classes.related}>
       {say("find.also")}
       {links.map(({ name, at }) => (
-        <Anchor key={name} component={Link} href={at} inherit py={4}>
+        <PageLink key={name} href={at} inherit py={4}>
           {say(`find.act.${name}`)}
-        </Anchor>
+        </PageLink>
       ))}
       <Aside title={asked ? say(`find.act.${asked.name}`) : ""} close={() => put({ whose: "" })}>
         {asked && (

@@ -1,7 +1,6 @@
 // Checklist of the setup steps that remain. A step disappears once it is done or declined.
 import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -12,6 +11,7 @@ import { Section } from "../parts/section.tsx";
 import { type StepName, stepUrl } from "../parts/first-steps.ts";
 import { firstStepsQuery } from "../diagnosis/queries.ts";
 import classes from "./home.module.css";
+import { LinkButton } from "../../shared/links.tsx";
 
 const setDeclined = (step: StepName, declined: boolean) =>
   callApi("PUT /api/v1/first-run/steps/{step}", { params: { step }, body: { declined } });
@@ -40,9 +40,9 @@ export function UnfinishedSetupNotice() {
           {waiting.map(({ step }) => (
             <li key={step}>
               <p>{say(`first-run.todo.${step}`)}</p>
-              <Button component={Link} href={stepUrl(step)} variant="default" size="xs">
+              <LinkButton href={stepUrl(step)} size="xs">
                 {say(`first-run.do.${step}`)}
-              </Button>
+              </LinkButton>
               <Button
                 variant="subtle"
                 color="gray"

@@ -1,8 +1,7 @@
 // The console's home page. Each of the operator's roles has its question answered first; then come the tasks, and
 // each role's details.
-import { Button, Stack } from "@mantine/core";
+import { Stack } from "@mantine/core";
 import { IconCashRegister, IconPlus } from "@tabler/icons-react";
-import { Link } from "wouter";
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { useSession } from "../../shared/session.tsx";
@@ -13,6 +12,7 @@ import { UnfinishedSetupNotice } from "./first-steps.tsx";
 import classes from "./home.module.css";
 import { Inbox } from "./inbox.tsx";
 import { PrinterTiles } from "./printer-tiles.tsx";
+import { LinkButton } from "../../shared/links.tsx";
 
 const MonthCost = lazySection(() => import("./month-cost.tsx").then((file) => file.MonthCost), 300);
 const BudgetVerdict = lazySection(() => import("./head-home.tsx").then((file) => file.BudgetVerdict), 32);
@@ -35,23 +35,14 @@ export function HomePage() {
     <>
       <PageHead title={say("admin.home.hello", { name })} beside={today}>
         <Allowed to="people.change">
-          <Button
-            component={Link}
-            href="/admin/accounts?add=1"
-            variant="default"
-            leftSection={<IconPlus size={16} aria-hidden />}
-          >
+          <LinkButton href="/admin/accounts?add=1" leftSection={<IconPlus aria-hidden />}>
             {say("home.add-person")}
-          </Button>
+          </LinkButton>
         </Allowed>
         {may("money.add") && !isCashier && (
-          <Button
-            component={Link}
-            href="/admin/cash-desk"
-            leftSection={<IconCashRegister size={16} aria-hidden />}
-          >
+          <LinkButton variant="filled" href="/admin/cash-desk" leftSection={<IconCashRegister aria-hidden />}>
             {say("home.take-payment")}
-          </Button>
+          </LinkButton>
         )}
       </PageHead>
       <div className={classes.home}>

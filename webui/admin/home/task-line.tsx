@@ -2,13 +2,13 @@
 import { Button, Text } from "@mantine/core";
 import type { IconBan } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import { Link } from "wouter";
 import type { TaskView } from "../../../daemon/features/home/routes.ts";
 import { formatRecent } from "../../../daemon/words/recent.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Glyph } from "../parts/marks.tsx";
 import classes from "./home.module.css";
+import { LinkButton } from "../../shared/links.tsx";
 
 export interface TaskOf<Kind extends TaskView["kind"]> {
   readonly task: Extract<TaskView, { kind: Kind }>;
@@ -51,9 +51,9 @@ export const TaskButton = (props: { readonly onClick: () => void; readonly child
 );
 
 export const TaskLink = ({ href, children }: { readonly href: string; readonly children: string }) => (
-  <Button component={Link} href={href} variant="default" size="xs" className={classes.fix}>
+  <LinkButton href={href} size="xs" className={classes.fix}>
     {children}
-  </Button>
+  </LinkButton>
 );
 
 /** Formats a past time as people say it, such as "hier, 16:25". */

@@ -9,7 +9,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { RelativeTime } from "../../shared/relative-time.tsx";
 import { useSession } from "../../shared/session.tsx";
-import { LoadError, ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
+import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
@@ -38,19 +38,18 @@ export function ApiKeysPage() {
 
   const { login } = useSession();
   const columns = buildColumns(words, login, { revoke: revoke.mutate, take: takeOver.mutate });
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.api-keys")} hint={say("key.hint")} />
+      <PageHead hint={say("key.hint")} />
       <Stack>
         <NewKeyForm />
         <ProblemNotice error={revoke.error ?? takeOver.error} />
         <DataTable
-          name={say("admin.page.api-keys")}
           columns={columns}
           rows={data?.keys}
+          error={error}
           keyOf={({ name }) => name}
-          empty={{ title: say("key.none"), hint: say("key.none.hint") }}
+          empty="key.none"
         />
       </Stack>
     </>
@@ -106,7 +105,7 @@ function buildColumns(
 
 function NewKeyForm() {
   const words = useWords();
-  const { say } = words;
+  const { say, labelled } = words;
   const form = useFields({ name: "", scopes: ["read"] as Scope[], endsAt: undefined as number | undefined });
   const { name, scopes, endsAt } = form.values;
   const add = useApiAction(
@@ -118,7 +117,7 @@ function NewKeyForm() {
     <Section title={say("key.new")}>
       <Form action={add} isReady={name.trim() !== "" && scopes.length > 0}>
         <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
-          <TextField label={say("key.name")} description={say("key.name.hint")} {...form.bind("name")} />
+          <TextField {...labelled("key.name")} {...form.bind("name")} />
           <MultiSelect
             label={say("key.scopes")}
             data={[...resources, ...roles].map((scope) => ({
@@ -127,7 +126,7 @@ function NewKeyForm() {
             }))}
             {...form.getInputProps("scopes")}
           />
-          <ExpiryInput label={say("key.end")} description={say("key.end.hint")} change={form.set("endsAt")} />
+          <ExpiryInput {...labelled("key.end")} change={form.set("endsAt")} />
         </SimpleGrid>
         <FormFoot label={say("key.add")} />
       </Form>

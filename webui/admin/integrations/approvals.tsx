@@ -1,6 +1,6 @@
 // Page of large operations that await a second administrator's approval, and the thresholds above which
 // approval is needed.
-import { Anchor, Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
 import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
@@ -12,10 +12,10 @@ import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
-import { Link } from "wouter";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { nameActor } from "../../../daemon/words/actors.ts";
 import { Facts } from "../parts/facts.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function ApprovalsPage() {
   const { say } = useWords();
@@ -23,7 +23,7 @@ export function ApprovalsPage() {
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.approvals")} hint={say("approval.hint")} />
+      <PageHead hint={say("approval.hint")} />
       <Stack>
         {data?.acts.length === 0 && <Text c="dimmed">{say("approval.none")}</Text>}
         {data?.acts.map((act) => (
@@ -105,11 +105,7 @@ export function ApprovalThresholds() {
     <Section
       title={say("security.approvals")}
       id="approvals"
-      aside={
-        <Anchor component={Link} href="/admin/approvals">
-          {say("security.requests")}
-        </Anchor>
-      }
+      aside={<PageLink href="/admin/approvals">{say("security.requests")}</PageLink>}
     >
       {data && <ThresholdForm key={`${data.rule.amount} ${data.rule.people}`} {...data.rule} />}
       <ProblemNotice error={error} />

@@ -21,7 +21,7 @@ export function WebhooksPage() {
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.webhooks")} hint={say("hook.hint")} />
+      <PageHead hint={say("hook.hint")} />
       <Stack>
         <NewWebhookForm />
         {data?.webhooks.length === 0 && <Text c="dimmed">{say("hook.none")}</Text>}
@@ -34,7 +34,7 @@ export function WebhooksPage() {
 }
 
 function NewWebhookForm() {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ url: "", selectedTopics: [...topics] });
   const { url, selectedTopics } = form.values;
   const add = useApiAction(
@@ -46,8 +46,7 @@ function NewWebhookForm() {
     <Section title={say("hook.new")}>
       <Form action={add} isReady={url.trim() !== "" && selectedTopics.length > 0}>
         <TextField
-          label={say("hook.url")}
-          description={say("hook.url.hint")}
+          {...labelled("hook.url")}
           placeholder="https://intranet.site.example/events"
           {...form.bind("url")}
         />

@@ -21,7 +21,7 @@ interface Move {
 
 /** Renders nothing unless the job has a charge to move, and its owner another payer. */
 export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
-  const { say, money, language } = useWords();
+  const { say, money, language, labelled } = useWords();
   const { id, login = "", movable } = job;
   const [isOpen, setOpen] = useState(false);
   const form = useFields({ chosen: null as string | null, reason: "" });
@@ -55,12 +55,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
       aria-label={say("move.open")}
       gap="xs"
     >
-      <Radio.Group
-        label={say("move.payer")}
-        description={say("move.payer.hint")}
-        value={purse}
-        onChange={form.set("chosen")}
-      >
+      <Radio.Group {...labelled("move.payer")} value={purse} onChange={form.set("chosen")}>
         {payers.map((each) => (
           <Radio
             key={each.purse}

@@ -1,9 +1,7 @@
 // Pages that list recently ended jobs and jobs that need review.
 import { Stack } from "@mantine/core";
-import { useMemo } from "react";
 import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError } from "../../shared/states.tsx";
-import { useWords } from "../../shared/words.tsx";
+import { Hint } from "../../shared/states.tsx";
 import { useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -29,37 +27,29 @@ const columnKeys: readonly JobColumn[] = [
   "ended",
 ];
 
-/** Placeholder until the job fields have loaded. */
-const noFields = { fields: [] };
-
 export function EndedJobsPage({ which }: { readonly which: "ended" | "review" }) {
-  const words = useWords();
-  const { say } = words;
   const aside = useAside();
   const { addressOf } = aside;
-  const { data: { fields } = noFields } = useApi("GET /api/v1/job-fields");
+  const { fields = [] } = useApi("GET /api/v1/job-fields").data ?? {};
   const filters = useFilters(jobEnds);
   const narrowing = useReportFilters();
   const { saved } = narrowing.query;
   const { data, error } = useJobs(which, which === "ended" ? { ...narrowing.query, ...filters.query } : {});
-  const columns = useMemo(() => {
-    // Hide the activity and price columns when they are empty. Most sites use no activity codes. The price
-    // column shows a price that was not charged, which exists only for jobs on a queue that records jobs
-    // without charging for them.
-    const isColumnShown = (key: JobColumn): boolean =>
-      (key !== "activity" && key !== "price") ||
-      (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);
-    return [
-      ...buildJobColumns(words, addressOf, columnKeys.filter(isColumnShown)),
-      ...(saved === undefined ? [] : [buildSavingsColumn(words, saved)]),
-      ...buildFieldColumns(fields),
-    ];
-  }, [words, addressOf, data, fields, saved]);
-  if (error && !data) return <LoadError error={error} />;
-  const table = { which, columns, rows: data?.jobs, total: data?.total };
+  // Hide the activity and price columns when they are empty. Most sites use no activity codes. The price
+  // column shows a price that was not charged, which exists only for jobs on a queue that records jobs
+  // without charging for them.
+  const isColumnShown = (key: JobColumn): boolean =>
+    (key !== "activity" && key !== "price") ||
+    (data?.jobs.some(({ [key]: value }) => value !== undefined) ?? false);
+  const columns = [
+    ...buildJobColumns(words, addressOf, columnKeys.filter(isColumnShown)),
+    ...(saved === undefined ? [] : [buildSavingsColumn(words, saved)]),
+    ...buildFieldColumns(fields),
+  ];
+  const table = { which, columns, error, rows: data?.jobs, total: data?.total };
   return (
     <>
-      <PageHead title={say(`admin.page.${which}`)} />
+      <PageHead />
       {which === "ended" ? (
         <Stack gap="xs">
           <Hint>{say("admin.ended.hint")}</Hint>

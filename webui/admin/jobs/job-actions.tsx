@@ -1,7 +1,6 @@
 // Bulk actions on jobs: release, assign, move and delete. A toast reports the result.
-import { Button, Menu, Select, Stack, Text } from "@mantine/core";
+import { Button, Menu, Stack, Text } from "@mantine/core";
 import { IconPrinter, IconTrash, IconUser } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import type { BulkResultView } from "../../../daemon/http/schemas/bulk-actions.ts";
@@ -20,8 +19,9 @@ import { usePersonName } from "../parts/person-name.ts";
 import { PersonSelect } from "../parts/person-select.tsx";
 import { PrinterChoice, usePrinterChoice } from "../printers/printer-choice.tsx";
 import { MoreMenu } from "../parts/record.tsx";
-import { queuesQuery } from "../printers/queries.ts";
+import { useQueues } from "../printers/queries.ts";
 import { DeleteJobsForm } from "./job-delete.tsx";
+import { SelectField } from "../../shared/select-field.tsx";
 
 type JobAct = Body<"POST /api/v1/jobs/acts">["what"];
 
@@ -225,13 +225,27 @@ function BulkAssignForm({ act }: JobActControls) {
   );
 }
 
+/** Offers no queue in "tracked" mode, since those never hold a job. */
 function BulkMoveForm({ act }: JobActControls) {
-  const { say } = useWords();
-  const form = useFields({ queue: undefined as string | undefined });
-  const { queue } = form.values;
+  const { say, printerName } = useWords();
+  const queues = useQueues();
+  const [queue, setQueue] = useState<string>();
   return (
     <Stack>
-      <QueueSelect chosen={queue} choose={form.set("queue")} />
+      <SelectField
+        label={say("admin.job.queue")}
+        description={say("acts.job.queue.hint")}
+        value={queue}
+        change={setQueue}
+        data={queues
+          .filter(({ mode }) => mode !== "tracked")
+          .map(({ name, title = name, printers }) => ({
+            value: name,
+            label: `${title} · ${printers.map(printerName).join(", ")}`,
+          }))}
+        nothingFoundMessage={say("table.none")}
+      />
+
       <ProblemNotice error={act.error} />
       <Button
         loading={act.isPending}
@@ -241,31 +255,5 @@ function BulkMoveForm({ act }: JobActControls) {
         {queue === undefined ? say("acts.job.other-queue") : say("acts.job.move", { queue })}
       </Button>
     </Stack>
-  );
-}
-
-interface QueueProps {
-  readonly chosen: string | undefined;
-  readonly choose: (queue: string | undefined) => void;
-}
-
-/** Queue picker. It omits queues in "tracked" mode, which record jobs but never hold them. */
-function QueueSelect({ chosen, choose }: QueueProps) {
-  const { say, printerName } = useWords();
-  const { data: queues = [] } = useQuery(queuesQuery);
-  return (
-    <Select
-      label={say("admin.job.queue")}
-      description={say("acts.job.queue.hint")}
-      value={chosen ?? null}
-      onChange={(queue) => choose(queue ?? undefined)}
-      data={queues
-        .filter(({ mode }) => mode !== "tracked")
-        .map(({ name, printers }) => ({
-          value: name,
-          label: `${name} · ${printers.map(printerName).join(", ")}`,
-        }))}
-      nothingFoundMessage={say("table.none")}
-    />
   );
 }

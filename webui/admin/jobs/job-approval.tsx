@@ -5,7 +5,7 @@ import { IconCheck } from "@tabler/icons-react";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
+import { ActionButton, ActionRow } from "../../shared/buttons.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
@@ -20,16 +20,9 @@ export function ApproveChargeButton({ job }: { readonly job: JobView }) {
   if (approval.isSuccess) return <Text role="status">{say("admin.review.approved")}</Text>;
   if (job.review === undefined) return null;
   return (
-    <>
-      <ActionButton
-        action={approval}
-        leftSection={<IconCheck size={18} aria-hidden />}
-        style={{ alignSelf: "flex-start" }}
-      >
-        {say("admin.review.approve")}
-      </ActionButton>
-      <ProblemNotice error={approval.error} />
-    </>
+    <ActionRow action={approval} leftSection={<IconCheck aria-hidden />}>
+      {say("admin.review.approve")}
+    </ActionRow>
   );
 }
 
@@ -50,11 +43,7 @@ export function ApproveChargesButton({
   }, done);
   return (
     <>
-      <ActionButton
-        action={approval}
-        leftSection={<IconCheck size={18} aria-hidden />}
-        disabled={chosen.length === 0}
-      >
+      <ActionButton action={approval} leftSection={<IconCheck aria-hidden />} disabled={chosen.length === 0}>
         {chosen.length === 0
           ? say("admin.review.approve")
           : say("admin.review.approve.several", { n: chosen.length })}

@@ -1,7 +1,6 @@
 // Forms that change the owner or the queue of a waiting job, with undo. A change of owner needs a reason,
 // which is logged.
 import { Button, Select, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -12,7 +11,7 @@ import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PersonSelect } from "../parts/person-select.tsx";
-import { queuesQuery } from "../printers/queries.ts";
+import { useQueues } from "../printers/queries.ts";
 import { formatJobTitle } from "./job-words.ts";
 
 /** Form that gives a waiting job to another user, with a reason. */
@@ -83,7 +82,7 @@ function NewOwnerCredit({
 export function MoveJobForm({ job }: { readonly job: JobView }) {
   const words = useWords();
   const { say, printerName } = words;
-  const { data: queues = [] } = useQuery(queuesQuery);
+  const queues = useQueues();
   const form = useFields({ printer: null as string | null });
   const { printer } = form.values;
   const move = (body: { printer: string } | { queue: string }) =>

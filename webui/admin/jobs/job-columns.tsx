@@ -1,14 +1,13 @@
 // Column definitions for all job lists; each list picks those it needs.
-import { Anchor, Text } from "@mantine/core";
-import { Link } from "wouter";
+import { Text } from "@mantine/core";
 import type { JobFieldView } from "../../../daemon/features/jobs/routes/job-fields.ts";
 import type { JobView, SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { RelativeTime } from "../../shared/relative-time.tsx";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { type Column, RowLink } from "../../shared/table.tsx";
 import type { Words } from "../../shared/words.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { explainJobState, formatJobNumber, formatJobTitle, jobStateLabelOf } from "./job-words.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 export type JobColumn =
   | "number"
@@ -38,7 +37,7 @@ export function buildJobColumns(
  * Table column with the money saved on each job. `by` names the one kind of saving to show, or is "any" for
  * the sum of all kinds.
  */
-export function buildSavingsColumn({ say, money }: Words, by: SavingFilter): Column<JobView> {
+export function buildSavingsColumn({ say }: Words, by: SavingFilter): Column<JobView> {
   const savingOf = ({ saved = {} }: JobView): number =>
     by === "any"
       ? Object.entries(saved).reduce((sum, [cause, amount]) => (cause === "declined" ? sum : sum + amount), 0)
@@ -46,10 +45,7 @@ export function buildSavingsColumn({ say, money }: Words, by: SavingFilter): Col
   return {
     key: "saved",
     head: say("admin.job.saved"),
-    text: (job) => money(savingOf(job)),
-    sort: savingOf,
-    cell: (job) => savingOf(job) / 10_000,
-    figures: true,
+    amount: savingOf,
   };
 }
 
@@ -95,9 +91,7 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
             {say("admin.job.named", { name: named || "?" })}
           </Text>
         ) : (
-          <Anchor component={Link} href={accountUrl(login)}>
-            {userName}
-          </Anchor>
+          <PageLink href={accountUrl(login)}>{userName}</PageLink>
         ),
     },
     state: {
@@ -130,7 +124,7 @@ function buildDetailColumns(words: Words, addressOf: (job: string) => string) {
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }
 
-function buildAmountColumns({ say, money, date, count }: Words) {
+function buildAmountColumns({ say, money }: Words) {
   const amountColumn = (key: "price" | "charged", head: string): Column<JobView> => ({
     key,
     head,
@@ -141,38 +135,13 @@ function buildAmountColumns({ say, money, date, count }: Words) {
           ? `${money(value)} (${say("job.color-estimated.short")})`
           : money(value),
     sort: ({ [key]: value = -1 }) => value,
-    cell: ({ [key]: value }) => (value === undefined ? "" : value / 10_000),
-    figures: true,
-  });
-  const timeColumn = (
-    key: string,
-    head: string,
-    timeOf: (job: JobView) => number | undefined,
-  ): Column<JobView> => ({
-    key,
-    head,
-    text: (job) => {
-      const time = timeOf(job);
-      return time === undefined ? "" : date(time);
-    },
-    show: (job) => {
-      const time = timeOf(job);
-      return time === undefined ? null : <RelativeTime at={time} />;
-    },
-    sort: (job) => timeOf(job) ?? 0,
+    amount: (job) => job[key],
   });
   return {
-    pages: {
-      key: "pages",
-      head: say("admin.job.pages"),
-      text: ({ impressions }) => (impressions === undefined ? "" : count(impressions)),
-      sort: ({ impressions = 0 }) => impressions,
-      cell: ({ impressions = "" }) => impressions,
-      figures: true,
-    },
+    pages: { key: "pages", head: say("admin.job.pages"), quantity: (job) => job.impressions },
     price: amountColumn("price", say("admin.job.price")),
     charged: amountColumn("charged", say("admin.job.charged")),
-    since: timeColumn("since", say("admin.job.since"), ({ createdAt }) => createdAt),
-    ended: timeColumn("ended", say("admin.job.ended"), ({ endedAt }) => endedAt),
+    since: { key: "since", head: say("admin.job.since"), time: ({ createdAt }) => createdAt },
+    ended: { key: "ended", head: say("admin.job.ended"), time: ({ endedAt }) => endedAt },
   } satisfies Partial<Record<JobColumn, Column<JobView>>>;
 }

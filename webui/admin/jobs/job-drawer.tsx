@@ -1,11 +1,9 @@
 // Drawer with one job's details (owner, origin, time, price, printers) and the actions available while it
 // waits.
-import { Accordion, Anchor, Divider, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Divider, Group, Stack, Text } from "@mantine/core";
 import { IconPlayerStop } from "@tabler/icons-react";
-import { Link } from "wouter";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobPlace, JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { formatBytes } from "../../../daemon/words/format.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -13,7 +11,7 @@ import { ActionButton } from "../../shared/buttons.tsx";
 import { PriceLines } from "../../shared/price-lines.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RestNotice } from "../../shared/rest-notice.tsx";
-import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, Pending, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { undoWithinS } from "../../shared/toast.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -30,6 +28,8 @@ import { formatRefund, JobRefund } from "./job-refund.tsx";
 import { ReleaseJobForm } from "./job-release.tsx";
 import { explainJobState, formatJobNumber, jobStateLabelOf } from "./job-words.ts";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { AdvancedSection } from "../parts/advanced.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 type JobDetailsView = JobView & JobMoney & { readonly places?: readonly JobPlace[] };
 
@@ -52,20 +52,14 @@ export function JobAside({
       opened={number !== undefined}
       close={close}
     >
-      {error && !job ? (
-        <ProblemNotice error={error} />
-      ) : !job ? (
-        <Skeleton h={240} />
-      ) : (
-        <JobDetails job={job} close={close} />
-      )}
+      {job ? <JobDetails job={job} close={close} /> : <Pending error={error} height={240} />}
     </Aside>
   );
 }
 
 function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly close: () => void }) {
   const words = useWords();
-  const { say, money, when, count, language, printerName } = words;
+  const { say, money, when, count, language, printerName, fileSize } = words;
   const { tone, word } = jobStateLabelOf(words, job);
   const { createdAt, endedAt, price, charged, givenBack, bytes } = job;
   const reason = job.sentence ?? explainJobState(words, job);
@@ -115,7 +109,7 @@ function JobDetails({ job, close }: { readonly job: JobDetailsView; readonly clo
           [say("admin.job.queue"), job.queueTitle ?? job.queue],
           [say("admin.job.pages"), formatPages(words, job)],
           [say("portal.copies"), job.copies === undefined ? undefined : count(job.copies)],
-          [say("admin.job.size"), bytes === undefined ? undefined : formatBytes(language, bytes)],
+          [say("admin.job.size"), bytes === undefined ? undefined : fileSize(bytes)],
           [say("admin.job.sure"), say(`least.${job.strength}`)],
           [
             say("sender.steps"),
@@ -170,20 +164,12 @@ function SingleJobActions({ job, close }: { readonly job: JobDetailsView; readon
             />
           )}
           <ReleaseJobForm key={`${job.id} release`} job={job} />
-          <Accordion variant="separated" chevronPosition="left">
-            <Accordion.Item value="user">
-              <Accordion.Control>{say("acts.job.other-user")}</Accordion.Control>
-              <Accordion.Panel>
-                <AssignJobForm key={`${job.id} assign`} job={job} />
-              </Accordion.Panel>
-            </Accordion.Item>
-            <Accordion.Item value="queue">
-              <Accordion.Control>{say("acts.job.other-printer")}</Accordion.Control>
-              <Accordion.Panel>
-                <MoveJobForm key={`${job.id} ${job.queue}`} job={job} />
-              </Accordion.Panel>
-            </Accordion.Item>
-          </Accordion>
+          <AdvancedSection title={say("acts.job.other-user")}>
+            <AssignJobForm key={`${job.id} assign`} job={job} />
+          </AdvancedSection>
+          <AdvancedSection title={say("acts.job.other-printer")}>
+            <MoveJobForm key={`${job.id} ${job.queue}`} job={job} />
+          </AdvancedSection>
           <Divider />
           <DeleteJobForm key={`${job.id} delete`} job={job} close={close} />
         </>
@@ -225,9 +211,7 @@ function Owner({ login }: { readonly login: string }) {
   return (
     <Stack gap={0} component="span">
       <span>
-        <Anchor component={Link} href={accountUrl(login)}>
-          {user?.name ?? login}
-        </Anchor>
+        <PageLink href={accountUrl(login)}>{user?.name ?? login}</PageLink>
       </span>
       {user && (
         <Text size="sm" c="dimmed" component="span">
@@ -266,7 +250,7 @@ function StopJobButton({ job }: { readonly job: JobView }) {
     <Stack gap="xs" align="flex-start">
       <Hint>{say("job.stop.hint")}</Hint>
       <ProblemNotice error={stop.error} />
-      <ActionButton action={stop} leftSection={<IconPlayerStop size={18} aria-hidden />}>
+      <ActionButton action={stop} leftSection={<IconPlayerStop aria-hidden />}>
         {say("job.stop")}
       </ActionButton>
     </Stack>

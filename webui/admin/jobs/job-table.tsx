@@ -6,7 +6,7 @@ import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
 import { formatJobTitle } from "./job-words.ts";
 
-interface Props extends Pick<TableProps<JobView>, "columns" | "rows" | "total"> {
+interface Props extends Pick<TableProps<JobView>, "columns" | "rows" | "error" | "total"> {
   readonly which: "waiting" | "unclaimed" | "ended" | "review";
   /** The buttons of the selection bar. */
   readonly actions?: ((chosen: JobView[], done: () => void) => ReactNode) | undefined;
@@ -28,7 +28,7 @@ export function JobTable({ which, actions, ...table }: Props) {
       {...table}
       name={say(which === "waiting" ? "admin.page.jobs" : `admin.page.${which}`)}
       keyOf={({ id }) => id}
-      empty={{ title: say(`admin.${which}.none`), hint: say(`admin.${which}.none.hint`) }}
+      empty={`admin.${which}.none`}
       {...(buttons ? { selection: { selected, select, label, actions: buttons } } : {})}
     />
   );

@@ -52,14 +52,14 @@ export function LiveJobsPage() {
   }, [words, addressOf, mayChange]);
   const printingIds = new Set(printing.map(({ id }) => id));
   const rows = data && [...printing, ...data.jobs.filter((job) => isKept(job) && !printingIds.has(job.id))];
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.jobs")} hint={say("admin.waiting.hint")} />
+      <PageHead hint={say("admin.waiting.hint")} />
       <JobTable
         which="waiting"
         columns={columns}
         rows={rows}
+        error={error}
         total={rows && data.total && rows.length + data.total - data.jobs.length}
         actions={(chosen, done) => (
           <JobActions chosen={chosen.filter(isHeld)} done={done} unclaimed={false} />

@@ -1,13 +1,12 @@
 // Filters the job history down to the jobs behind one figure of a report: by dates, by attributes such as
 // department, and by kind of saving.
 import { Group, Pill } from "@mantine/core";
-import { useSearchParams } from "wouter";
 import type { SavingFilter } from "../../../daemon/features/jobs/routes/jobs.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { fill, isKey } from "../../../daemon/words/index.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { parseLocalTime, startOfNextDay } from "../../shared/time-zone.ts";
 import { useWords, useZone, type Words } from "../../shared/words.tsx";
+import { useAddressParams } from "../../shared/address.ts";
 
 const jobAttributes = ["department", "activity", "group", "format", "source"] as const;
 const filterNames = [...jobAttributes, "user", "saved"] as const;
@@ -35,17 +34,12 @@ const isDay = (text: string | undefined): text is string =>
  */
 export function useReportFilters(): ReportFilters {
   const zone = useZone();
-  const [search, setSearch] = useSearchParams();
+  const { params: search, put } = useAddressParams();
   const texts: Readonly<Record<string, string>> = Object.fromEntries(search);
   const { from, to } = texts;
   return {
     texts,
-    clear: (names) =>
-      setSearch((previous) => {
-        const params = new URLSearchParams(previous);
-        for (const name of names) params.delete(name);
-        return params;
-      }),
+    clear: (names) => put(Object.fromEntries(names.map((name) => [name, null]))),
     query: {
       ...Object.fromEntries(
         filterNames.flatMap((name) => (texts[name] === undefined ? [] : [[name, texts[name]]])),
@@ -72,8 +66,7 @@ function describeFilter(
 /** Shows each active filter as a pill with a remove button. */
 export function ReportFilterPills({ narrowing: { texts, clear } }: { readonly narrowing: ReportFilters }) {
   const words = useWords();
-  const { language, say } = words;
-  const formatDate = (day: string): string => formatDay(language, Date.parse(day), "UTC");
+  const { say, calendarDay } = words;
   const { from, to } = texts;
   const pills = [
     ...filterNames.flatMap((name) =>
@@ -83,7 +76,7 @@ export function ReportFilterPills({ narrowing: { texts, clear } }: { readonly na
       ? [
           {
             names: ["from", "to"],
-            text: say("report.period", { from: formatDate(from), to: formatDate(to) }),
+            text: say("report.period", { from: calendarDay(from), to: calendarDay(to) }),
           },
         ]
       : []),

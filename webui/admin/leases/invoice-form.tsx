@@ -76,7 +76,7 @@ export function InvoiceForm({
   readonly done: (id: string) => void;
 }) {
   const words = useWords();
-  const { say, count, language } = words;
+  const { say, count, language, optionsOf } = words;
   const rules = mapFigures(
     (name) => (text: string) =>
       text.trim() === "" || readFigure(name, text) !== undefined
@@ -111,7 +111,7 @@ export function InvoiceForm({
       {read.data && <WhatWasRead draft={read.data} />}
       <NativeSelectField
         label={say("lease.invoice.kind")}
-        data={kinds.map((value) => ({ value, label: say(`lease.invoice.kind.${value}`) }))}
+        data={optionsOf("lease.invoice.kind", kinds)}
         {...form.bind("kind")}
       />
       <TextField label={say("lease.invoice.number")} {...form.bind("number")} />

@@ -15,7 +15,7 @@ import { dayMs } from "../../shared/time-units.ts";
 import { type Language, useWords, type Words } from "../../shared/words.tsx";
 import { copiersQuery } from "../copiers/queries.ts";
 import { VersionedForm } from "../parts/conflict.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { useIsInReach } from "../parts/permissions.tsx";
 import { figures, mapperOf, ruleOf } from "./typed-figures.ts";
 
@@ -87,7 +87,7 @@ const toTerms = ({ pricesFrom: _, ...draft }: Draft): Terms => ({
 
 function useDevices(): { value: string; label: string }[] {
   const isInReach = useIsInReach();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const { data: { copiers = [] } = {} } = useQuery(copiersQuery);
   return [
     ...printers.filter(isInReach).map(({ name, title = name }) => ({ value: name, label: title })),
@@ -230,7 +230,7 @@ function PriceFields({ form, prefix = "" }: FieldsProps) {
 }
 
 function PoolFields({ form }: FieldsProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const devices = useDevices();
   const { pool } = form.values;
   const toMember = (device: string) =>
@@ -238,8 +238,7 @@ function PoolFields({ form }: FieldsProps) {
   return (
     <>
       <MultiSelect
-        label={say("lease.pool")}
-        description={say("lease.pool.hint")}
+        {...labelled("lease.pool")}
         data={devices}
         value={pool.map(({ device }) => device)}
         onChange={(chosen) => form.setFieldValue("pool", chosen.map(toMember))}
@@ -298,7 +297,7 @@ function EarlierPrices({ form }: FieldsProps) {
 }
 
 function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPrices: boolean }) {
-  const { say } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   const figure = (name: Figure) => <FigureInput form={form} name={name} />;
   // These fields hold the latest prices, which cannot begin before the last revision.
   const lastRevision = Date.parse(form.values.earlierPrices.at(-1)?.until ?? "") + dayMs;
@@ -313,8 +312,7 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
         {changesPrices && (
           <TextField
             type="date"
-            label={say("lease.prices-from")}
-            description={say("lease.prices-from.hint")}
+            {...labelled("lease.prices-from")}
             min={lastRevision ? new Date(lastRevision).toISOString().slice(0, 10) : undefined}
             style={{ gridColumn: "1 / -1" }}
             {...form.bind("pricesFrom")}
@@ -336,19 +334,11 @@ function TermFields({ form, changesPrices }: FieldsProps & { readonly changesPri
         {figure("vat")}
       </SimpleGrid>
       <NativeSelectField
-        label={say("lease.a3")}
-        description={say("lease.a3.hint")}
-        data={(["unstated", "one", "two", "two-in-counter"] as const).map((value) => ({
-          value,
-          label: say(`lease.a3.${value}`),
-        }))}
+        {...labelled("lease.a3")}
+        data={optionsOf("lease.a3", ["unstated", "one", "two", "two-in-counter"])}
         {...form.bind("a3")}
       />
-      <TextField
-        label={say("lease.machine")}
-        description={say("lease.machine.hint")}
-        {...form.bind("machine")}
-      />
+      <TextField {...labelled("lease.machine")} {...form.bind("machine")} />
     </>
   );
 }

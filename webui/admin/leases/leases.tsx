@@ -6,7 +6,7 @@ import type { LeaseView } from "../../../daemon/features/leases/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { describeOverbilled } from "../../../daemon/words/leases.ts";
 import { AddButton } from "../../shared/buttons.tsx";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -22,10 +22,9 @@ export function LeasesPage() {
   const { data, error } = useQuery(leasesQuery({}));
   const aside = useAside();
   const [, navigate] = useLocation();
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.leases")} hint={say("lease.hint")}>
+      <PageHead hint={say("lease.hint")}>
         <Allowed to="local.change">
           <Allowed to="printers.change">
             <AddButton onClick={aside.add}>{say("lease.add")}</AddButton>
@@ -33,11 +32,11 @@ export function LeasesPage() {
         </Allowed>
       </PageHead>
       <DataTable
-        name={say("admin.page.leases")}
         columns={buildColumns}
         rows={data?.leases}
+        error={error}
         keyOf={({ printer }) => printer}
-        empty={{ title: say("lease.none"), hint: say("lease.none.hint") }}
+        empty="lease.none"
       />
       <Aside title={say("lease.add")} opened={aside.adding} close={aside.close}>
         <NewLeaseForm leases={data?.leases ?? []} done={(printer) => navigate(leaseUrl(printer))} />

@@ -48,7 +48,7 @@ const toQuery = (kind: ImportProps["kind"], { span, fields: mapping }: ListChoic
 });
 
 export function SharedAccountsImport({ kind, close }: ImportProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const [choices, setChoices] = useState<ListChoices>();
   const { mutate, data, error } = useAction(
     async (next: ListChoices) => {
@@ -80,7 +80,7 @@ export function SharedAccountsImport({ kind, close }: ImportProps) {
             value={choices.span ?? "never"}
             data={[
               { value: "never", label: say("budget.refill.never") },
-              ...quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) })),
+              ...optionsOf("budget.each", quotaSpans),
             ]}
             change={(value) => mutate({ ...choices, span: quotaSpans.find((each) => each === value) })}
           />

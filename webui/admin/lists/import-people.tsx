@@ -54,7 +54,7 @@ function UserImport({ close }: { readonly close: () => void }) {
 
 function ListImport(props: { readonly list: Blob; readonly back: () => void; readonly finish: Finish }) {
   const { list, back, finish } = props;
-  const { say } = useWords();
+  const { labelled } = useWords();
   const form = useFields({ group: "" });
   const importing = useListImport(list, form.values.group);
   const { preview, error } = importing;
@@ -62,11 +62,7 @@ function ListImport(props: { readonly list: Blob; readonly back: () => void; rea
     <Stack>
       <ChosenList list={list} isReading={!preview && !error} back={back} />
       <ListReview importing={importing}>
-        <GroupInput
-          label={say("import.group")}
-          description={say("import.group.hint")}
-          {...form.bind("group")}
-        />
+        <GroupInput {...labelled("import.group")} {...form.bind("group")} />
       </ListReview>
       {preview && !preview.needsColumns && (
         <ImportSummary importing={importing} preview={preview} finish={finish} />
@@ -166,7 +162,7 @@ function ImportSummary({
       <ProblemNotice error={error} />
       <Group>
         <Button
-          leftSection={<IconUsersPlus size={18} aria-hidden />}
+          leftSection={<IconUsersPlus aria-hidden />}
           disabled={!isReady || added + changed + credited === 0}
           loading={isPending && !variables}
           onClick={() => mutate(false)}
@@ -194,7 +190,7 @@ export function UserImportButton() {
     <AsideButton
       name="import"
       label={say("import.open")}
-      leftSection={<IconTableImport size={18} aria-hidden />}
+      leftSection={<IconTableImport aria-hidden />}
       width={720}
     >
       {(close) => <UserImport close={close} />}

@@ -87,26 +87,19 @@ export function ListReview({
 
 /** Asks which product the credit comes from, shows its sums, and offers to book an equal list again. */
 function CreditReview({ importing: { form, preview } }: { readonly importing: ListImporting }) {
-  const { say } = useWords();
+  const { labelled, optionsOf } = useWords();
   const { from, credit, again } = form.values;
   const asksOccasion = isNewMoney(credit) && (again !== "" || Boolean(preview?.bookedAlready?.length));
   return (
     <>
       <SelectField
-        label={say("import.from")}
-        description={say("import.from.hint")}
+        {...labelled("import.from")}
         value={from}
-        data={products.map((value) => ({ value, label: say(`import.from.${value}`) }))}
+        data={optionsOf("import.from", products)}
         change={form.set("from")}
       />
       {preview && credit.creditAs && <CreditSums answer={preview} />}
-      {asksOccasion && (
-        <TextField
-          label={say("import.credit.again")}
-          description={say("import.credit.again.hint")}
-          {...form.bind("again")}
-        />
-      )}
+      {asksOccasion && <TextField {...labelled("import.credit.again")} {...form.bind("again")} />}
     </>
   );
 }

@@ -104,7 +104,7 @@ export function ListReading(props: ReadingProps) {
 
 /** The first rows of the list, with the choice of a field above each column. */
 function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, change }: ReadingProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const chosen = query.columns?.split(",") ?? columns.map(({ field = "" }) => field);
   const choose = (column: number, field: string | null): void =>
     change({
@@ -143,7 +143,7 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
                     change={(field) => choose(place, field)}
                     data={[
                       { value: "", label: say("import.column.none") },
-                      ...fields.map((value) => ({ value, label: say(`import.field.${value}`) })),
+                      ...optionsOf("import.field", fields),
                     ]}
                     comboboxProps={{ width: 260, position: "bottom-start" }}
                   />
@@ -170,7 +170,7 @@ function ColumnChoices({ preview: { columns, sample = [], loginsFrom }, query, c
 }
 
 function ListOptions({ preview, query, change, showsAll }: ReadingProps & { readonly showsAll: boolean }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { sheets, sheet, headerRow = 0, loginsFrom, columns, refusedInAll } = preview;
   const has = (...wanted: readonly ImportFieldName[]): boolean =>
     columns.some(({ field }) => field && wanted.includes(field));
@@ -213,10 +213,7 @@ function ListOptions({ preview, query, change, showsAll }: ReadingProps & { read
           label={say("import.voucher.dates")}
           placeholder={say("import.voucher.dates.list")}
           value={query.dates}
-          data={(["day-first", "month-first"] as const).map((value) => ({
-            value,
-            label: say(`import.voucher.dates.${value}`),
-          }))}
+          data={optionsOf("import.voucher.dates", ["day-first", "month-first"])}
           change={(value) => change({ ...query, dates: value })}
         />
       )}

@@ -52,7 +52,7 @@ export function ListedPeople(props: ReadingProps) {
             <Table
               verticalSpacing={4}
               horizontalSpacing={4}
-              style={{ overflowWrap: "anywhere" }}
+              className="wraps"
               data={{ body: made.map((person) => [describePerson(person), person.login]) }}
             />
           </Stack>
@@ -66,11 +66,7 @@ export function ListedPeople(props: ReadingProps) {
         </Alert>
       )}
       {ending && (
-        <Alert
-          color="yellow"
-          title={say("import.ending", { n: endingInAll })}
-          styles={{ title: { color: "var(--mantine-color-text)" } }}
-        >
+        <Alert color="yellow" title={say("import.ending", { n: endingInAll })}>
           <Text size="sm" {...scrolling} tabIndex={0}>
             {ending.map(({ name }) => name).join(", ")}. {say("import.ending.hint")}
           </Text>

@@ -50,20 +50,15 @@ interface ChoiceFieldsProps {
 }
 
 function ChoiceFields({ choices, updateChoices }: ChoiceFieldsProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <SimpleGrid cols={{ base: 1, sm: 3 }} style={{ alignItems: "end" }}>
       <GroupInput
-        label={say("year.group")}
-        description={say("year.group.hint")}
+        {...labelled("year.group")}
         value={choices.group}
         change={(group) => updateChoices({ group })}
       />
-      <ExpiryInput
-        label={say("year.leave")}
-        description={say("year.leave.hint")}
-        change={(leave) => updateChoices({ leave })}
-      />
+      <ExpiryInput {...labelled("year.leave")} change={(leave) => updateChoices({ leave })} />
       <Allowed to="prices.change">
         <NumberInput
           label={say("year.pages")}
@@ -116,7 +111,7 @@ export function SchoolYearPage() {
   };
   return (
     <>
-      <PageHead title={say("admin.page.school-year")} hint={say("year.hint")} />
+      <PageHead hint={say("year.hint")} />
       <Stack>
         <Section title={say("year.list")}>
           <ListChoice list={list} change={changeList} />

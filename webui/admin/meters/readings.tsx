@@ -1,9 +1,8 @@
 // The tab of a printer's meter readings: the days up to a chosen one, and that day's reading as a file.
-import { Button, Group, Skeleton, Stack, Table, Text } from "@mantine/core";
+import { Group, Skeleton, Stack, Table, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
 import { dateFormat } from "../../../daemon/words/format.ts";
 import { EmptyState } from "../../shared/empty.tsx";
@@ -16,6 +15,7 @@ import { ExportMenu } from "../reports/files.tsx";
 import { reportUrl, scheduledMailsUrl } from "../reports/report-address.ts";
 import classes from "../reports/report.module.css";
 import { readingsQuery } from "./queries.ts";
+import { LinkButton } from "../../shared/links.tsx";
 
 const shownDays = 62;
 const counterNames = ["total", "black", "color", "blackLarge", "colorLarge"] as const;
@@ -41,20 +41,18 @@ export function PrinterReadings({ printer }: { readonly printer: string }) {
           value={day ?? last?.day ?? ""}
           change={setDay}
         />
-        <Button component={Link} href={reportUrl("meters", until)} variant="subtle">
+        <LinkButton href={reportUrl("meters", until)} variant="subtle">
           {say("meter.all")}
-        </Button>
+        </LinkButton>
         {last && <ExportMenu name="meters" query={{ printer, ...until }} isLong={false} />}
         {last && isMailOn && (
           <Allowed to="local.change">
-            <Button
-              component={Link}
+            <LinkButton
               href={`${scheduledMailsUrl}?${new URLSearchParams({ add: "meters", printer })}`}
-              variant="default"
-              leftSection={<IconMail size={16} aria-hidden />}
+              leftSection={<IconMail aria-hidden />}
             >
               {say("report.mail.monthly")}
-            </Button>
+            </LinkButton>
           </Allowed>
         )}
       </Group>

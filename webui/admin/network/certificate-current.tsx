@@ -100,7 +100,7 @@ function HostName({
   return (
     <Group justify="space-between">
       <div style={{ minWidth: 0 }}>
-        <Text fw={550} style={{ overflowWrap: "anywhere" }}>
+        <Text fw={550} className="wraps">
           {name}
         </Text>
         <Hint>{hint}</Hint>

@@ -40,7 +40,7 @@ function OrderProgress({ acme: { step, problem, nextAt } }: { readonly acme: Non
     );
   return (
     <ErrorAlert role="alert">
-      <Text style={{ overflowWrap: "anywhere" }}>{problem}</Text>
+      <Text className="wraps">{problem}</Text>
       <Group mt="sm">
         <ActionButton action={retry}>{say("admin.certificate.order.again")}</ActionButton>
         {nextAt !== undefined && (
@@ -109,7 +109,7 @@ function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: r
       />
       <Textarea
         label={say("admin.certificate.order.root")}
-        {...(acme?.root ? { description: say("admin.certificate.order.hmac.kept") } : {})}
+        description={acme?.root && say("admin.certificate.order.hmac.kept")}
         autosize
         minRows={2}
         maxRows={6}

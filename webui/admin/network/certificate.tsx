@@ -32,7 +32,7 @@ export function CertificatePage() {
   if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.certificate")} hint={say("admin.certificate.hint")} />
+      <PageHead hint={say("admin.certificate.hint")} />
       <Stack>
         {data && <StoppedComputers hosts={data.stoppedComputers} moment="after" />}
         <SimpleGrid cols={{ base: 1, lg: 2 }}>

@@ -141,7 +141,7 @@ function FixedAddressFields({ form }: { readonly form: Fields<NetworkValues> }) 
 
 /** Fields for the name servers, the search domains and the time servers. */
 function ServerFields({ form }: { readonly form: Fields<NetworkValues> }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <>
       <AddressInput
@@ -149,11 +149,7 @@ function ServerFields({ form }: { readonly form: Fields<NetworkValues> }) {
         description={say("network.servers.hint")}
         {...form.getInputProps("nameServers")}
       />
-      <AddressInput
-        label={say("network.search-domains")}
-        description={say("network.search-domains.hint")}
-        {...form.getInputProps("searchDomains")}
-      />
+      <AddressInput {...labelled("network.search-domains")} {...form.getInputProps("searchDomains")} />
       <AddressInput
         label={say("network.time-servers")}
         description={say("network.servers.hint")}

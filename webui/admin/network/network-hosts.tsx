@@ -11,7 +11,7 @@ export function NetworkHosts() {
   if (data.hosts.length === 0) return <Text c="dimmed">{say("network.hosts.none")}</Text>;
   const head = [say("network.hosts.host"), say("network.hosts.port"), say("network.hosts.where")];
   const body = data.hosts.map(({ host, port, protocol, purposes, throughProxy }) => [
-    <div key={host} style={{ overflowWrap: "anywhere" }}>
+    <div key={host} className="wraps">
       {host}
       <Hint>{purposes.map((purpose) => say(`network.purpose.${purpose}`)).join(", ")}</Hint>
     </div>,

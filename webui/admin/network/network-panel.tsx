@@ -176,7 +176,7 @@ function ServiceTest({ kind, first = "", hint }: ServiceTestProps) {
         </SubmitButton>
       </Group>
       {data && (
-        <Text mt={6} role="status" style={{ overflowWrap: "anywhere" }}>
+        <Text mt={6} role="status" className="wraps">
           <StatusBadge tone={data.ok ? "ready" : "needs"}>{data.sentence}</StatusBadge>
         </Text>
       )}

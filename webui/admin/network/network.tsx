@@ -2,17 +2,15 @@
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { NetworkPanel } from "./network-panel.tsx";
-import { Box, Button } from "@mantine/core";
-import { Link } from "wouter";
+import { Box } from "@mantine/core";
+import { LinkButton } from "../../shared/links.tsx";
 
 export function NetworkPage() {
   const { say } = useWords();
   return (
     <>
-      <PageHead title={say("admin.page.network")}>
-        <Button component={Link} href="/admin/certificate" variant="default">
-          {say("admin.page.certificate")}
-        </Button>
+      <PageHead>
+        <LinkButton href="/admin/certificate">{say("admin.page.certificate")}</LinkButton>
       </PageHead>
       <Box maw={720}>
         <NetworkPanel />

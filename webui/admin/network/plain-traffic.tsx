@@ -25,12 +25,7 @@ export function PlainTrafficSection({
       ) : (
         <Text>
           {say(unencrypted.includes("pages") ? "unencrypted.check" : "unencrypted.refused")}{" "}
-          <Anchor
-            href={encryptedOrigin}
-            target="_blank"
-            underline="always"
-            style={{ overflowWrap: "anywhere" }}
-          >
+          <Anchor href={encryptedOrigin} target="_blank" underline="always" className="wraps">
             {encryptedOrigin}
           </Anchor>
           <br />

@@ -22,7 +22,7 @@ export function StoppedComputers({ hosts, moment }: Props) {
   if (hosts.length === 0) return null;
   return (
     <Alert color="yellow" icon={<IconAlertTriangle aria-hidden />}>
-      <Stack gap="sm" style={{ overflowWrap: "anywhere" }}>
+      <Stack gap="sm" className="wraps">
         <Text fw={600}>{say(`admin.certificate.cups.${moment}`)}</Text>
         {hosts.map(({ host, sentence, addresses, hasOthers, command }) => (
           <Stack key={host} gap="xs">

@@ -32,7 +32,7 @@ interface Props {
 }
 
 export function OAuthForm({ provider, saved, done }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const {
     hasSecret = false,
     provider: _,
@@ -70,8 +70,7 @@ export function OAuthForm({ provider, saved, done }: Props) {
             <TextField
               key={field}
               type="email"
-              label={say(`mail.oauth.${field}`)}
-              description={say(`mail.oauth.${field}.hint`)}
+              {...labelled(`mail.oauth.${field}`)}
               {...form.bind(field)}
               isVerbatim
             />
@@ -108,7 +107,7 @@ function Result({ title, result }: { readonly title: string; readonly result: Ma
           {say(result.works ? "mail.state.works" : "mail.server.failing")}
         </StatusBadge>
       </Group>
-      <Text style={{ overflowWrap: "anywhere" }}>{result.sentence}</Text>
+      <Text className="wraps">{result.sentence}</Text>
     </Stack>
   );
 }

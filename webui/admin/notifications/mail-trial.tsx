@@ -44,14 +44,14 @@ export function MailTrial({ server, onSent }: Props) {
             {...form.bind("to")}
             maxLength={maxLengthOf("POST /api/v1/mail/trial", "to")}
           />
-          <SubmitButton variant="default" leftSection={<IconMail size={18} aria-hidden />}>
+          <SubmitButton variant="default" leftSection={<IconMail aria-hidden />}>
             {say("mail.trial.act")}
           </SubmitButton>
         </Group>
       </Form>
       <ProblemNotice error={send.error} />
       {problem !== undefined && !send.error && (
-        <Text role="status" style={{ overflowWrap: "anywhere" }}>
+        <Text role="status" className="wraps">
           {problem}
         </Text>
       )}
@@ -88,7 +88,7 @@ function MailQueue({
         )}
       </Group>
       {failed.length > 0 && (
-        <List size="sm" style={{ overflowWrap: "anywhere" }}>
+        <List size="sm" className="wraps">
           {failed.slice(0, maxShown).map(({ id, to, subject, sentence }) => (
             <List.Item key={id}>
               <bdi>{to}</bdi> · <bdi>{subject}</bdi>

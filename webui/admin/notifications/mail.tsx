@@ -4,9 +4,8 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MailStateView } from "../../../daemon/features/notifications/routes/mail.ts";
 import type { OAuthSetupView } from "../../../daemon/features/notifications/routes/mail-oauth.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
+import { ActionRow } from "../../shared/buttons.tsx";
 import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -24,7 +23,6 @@ const providers = ["microsoft", "google"] as const;
 const providerNames = { microsoft: "source.cloud.entra", google: "source.cloud.google" } as const;
 
 export function MailPage() {
-  const { say } = useWords();
   const aside = useAside();
   const { data: mail, error } = useQuery(mailQuery);
   const asksForOAuth = useAddressParams().params.get("settings") === "mail-oauth";
@@ -32,7 +30,7 @@ export function MailPage() {
   if (asksForOAuth && mail?.oauth) return <Redirect to={`/admin/mail?open=${mail.oauth.provider}`} replace />;
   return (
     <>
-      <PageHead title={say("admin.page.mail")} />
+      <PageHead />
       {mail ? (
         <Stack>
           {mail.oauth ? (
@@ -98,19 +96,13 @@ function Connection({
   readonly oauth: OAuthSetupView;
   readonly change: (provider: string) => void;
 }) {
-  const { say, language } = useWords();
+  const { say, calendarDay } = useWords();
   const [isAsking, setAsking] = useState(false);
   const end = useApiAction("DELETE /api/v1/mail/oauth", {});
   return (
     <Section title={say(providerNames[provider])}>
-      <Text style={{ overflowWrap: "anywhere" }}>
-        {[...new Set([sender, mailbox])].filter(Boolean).join(", ")}
-      </Text>
-      {secretEndsOn && (
-        <Text c="dimmed">
-          {say("mail.oauth.ends", { day: formatDay(language, Date.parse(secretEndsOn), "UTC") })}
-        </Text>
-      )}
+      <Text className="wraps">{[...new Set([sender, mailbox])].filter(Boolean).join(", ")}</Text>
+      {secretEndsOn && <Text c="dimmed">{say("mail.oauth.ends", { day: calendarDay(secretEndsOn) })}</Text>}
       {isAsking && <Text role="alert">{say("mail.oauth.end.ask")}</Text>}
       <Group gap="xs">
         <Button variant="default" onClick={() => (isAsking ? setAsking(false) : change(provider))}>
@@ -163,7 +155,7 @@ function Sending({ servers, mails, queue }: Pick<MailStateView, "queue" | "serve
       {servers.map(({ number, server }) => (
         <Stack key={number} gap="xs">
           <Group>
-            <Text style={{ overflowWrap: "anywhere" }}>{server}</Text>
+            <Text className="wraps">{server}</Text>
             <SettingGroupLink group={serverGroups[number]} label={say("service.change")} />
           </Group>
           <MailTrial server={number} />
@@ -188,15 +180,12 @@ function Reading({
     <Section title={say("mail.reading")} aside={<State account={mailbox} />}>
       {mailbox && (
         <>
-          <Text style={{ overflowWrap: "anywhere" }}>
+          <Text className="wraps">
             {mailbox.user} · {mailbox.server}
           </Text>
-          <Group>
-            <ActionButton action={trial}>{say("mail.mailbox.try")}</ActionButton>
-          </Group>
-          <ProblemNotice error={trial.error} />
+          <ActionRow action={trial}>{say("mail.mailbox.try")}</ActionRow>
           {sentence !== undefined && (
-            <Text role="status" style={{ overflowWrap: "anywhere" }}>
+            <Text role="status" className="wraps">
               {sentence}
             </Text>
           )}

@@ -17,7 +17,7 @@ export function MicrosoftSecret({
   isSaved,
   endsOn,
 }: Props & { readonly endsOn: Bound<string> }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const setSecret = (secret: string): void => {
     // The saved end date belongs to the saved secret.
     if (isSaved && value === "") endsOn.change("");
@@ -31,12 +31,10 @@ export function MicrosoftSecret({
           placeholder={isSaved ? say("source.password.kept") : ""}
           value={value}
           change={setSecret}
-          autoComplete="new-password"
         />
         <TextField
           type="date"
-          label={say("source.cloud.secret-ends")}
-          description={say("source.cloud.secret-ends.hint")}
+          {...labelled("source.cloud.secret-ends")}
           inputWrapperOrder={["label", "input", "description"]}
           {...endsOn}
         />
@@ -64,7 +62,7 @@ export function GoogleKey({ change, isSaved }: Omit<Props, "value">) {
       <UploadButton onChange={(file) => void (file && choose(file))} accept=".json,application/json">
         {say("source.cloud.key")}
       </UploadButton>
-      <Hint style={{ overflowWrap: "anywhere" }}>{fileName}</Hint>
+      <Hint className="wraps">{fileName}</Hint>
     </Group>
   );
 }

@@ -17,6 +17,7 @@ export interface RecordPage {
   readonly permissions: readonly Permission[];
   /** Where the help button opens the manual. */
   readonly help: HelpAddress;
+  readonly title?: TitleKey;
   readonly Page: ComponentType;
 }
 

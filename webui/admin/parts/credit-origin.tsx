@@ -31,7 +31,7 @@ export function CreditOriginInput<Origin extends CreditOrigin>({
   texts = "origin",
   isOptional,
 }: Props<Origin>) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <Radio.Group
       label={label ?? say("origin.question")}
@@ -40,13 +40,7 @@ export function CreditOriginInput<Origin extends CreditOrigin>({
     >
       <Stack gap="xs" mt="xs">
         {origins.map((origin: CreditOrigin) => (
-          <Radio
-            key={origin}
-            value={origin}
-            label={say(`${texts}.${origin}`)}
-            description={say(`${texts}.${origin}.hint`)}
-            required={!isOptional}
-          />
+          <Radio key={origin} value={origin} {...labelled(`${texts}.${origin}`)} required={!isOptional} />
         ))}
       </Stack>
     </Radio.Group>

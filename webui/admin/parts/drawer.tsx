@@ -26,25 +26,25 @@ export interface AsideControls {
  */
 export function useAside({ keepsTab = false } = {}): AsideControls {
   const [search, setSearch] = useSearchParams();
-  const buildParams = (open: string | undefined, adding: boolean): URLSearchParams => {
-    const params = new URLSearchParams(search);
-    params.delete("open");
-    params.delete("add");
-    params.delete("field");
-    if (!keepsTab) params.delete("tab");
-    if (open !== undefined) params.set("open", open);
-    if (adding) params.set("add", "1");
-    return params;
-  };
+  const buildParams = (change: Record<string, string>) => withDrawer(search, change, keepsTab);
   return {
     open: search.get("open") ?? undefined,
     adding: search.has("add"),
-    show: (record) => setSearch(buildParams(record, false)),
-    add: () => setSearch(buildParams(undefined, true)),
-    close: () => setSearch(buildParams(undefined, false)),
-    addressOf: (record) => `?${buildParams(record, false)}`,
+    show: (record) => setSearch(buildParams({ open: record })),
+    add: () => setSearch(buildParams({ add: "1" })),
+    close: () => setSearch(buildParams({})),
+    addressOf: (record) => `?${buildParams({ open: record })}`,
   };
 }
+
+function withDrawer(search: URLSearchParams | string, change: Record<string, string>, keepsTab = false) {
+  const params = new URLSearchParams(search);
+  for (const name of ["open", "add", "field", ...(keepsTab ? [] : ["tab"])]) params.delete(name);
+  return new URLSearchParams([...params, ...Object.entries(change)]);
+}
+
+/** The URL that opens an item in the drawer of the page that is shown. */
+export const drawerUrl = (open: string): string => `?${withDrawer(location.search, { open })}`;
 
 const usualWidth = 520;
 
@@ -80,7 +80,7 @@ export function Aside({
       <Drawer.Content bg="var(--quoin-card)">
         {/* Not Mantine's Drawer.Header, which would give the page a second header landmark. */}
         <Group justify="space-between" wrap="nowrap" px="md" py="sm">
-          <Drawer.Title fw={600} fz="lg" style={{ overflowWrap: "anywhere" }}>
+          <Drawer.Title fw={600} fz="lg" className="wraps">
             {title}
           </Drawer.Title>
           <Drawer.CloseButton aria-label={say("page.close")} />

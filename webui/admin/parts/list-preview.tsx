@@ -72,7 +72,7 @@ export function RowProblems({
   readonly rows: readonly Record<"row" | "why", string>[];
 }) {
   return (
-    <Alert color="yellow" title={title} styles={{ title: { color: "var(--mantine-color-text)" } }}>
+    <Alert color="yellow" title={title}>
       <Stack gap={4} mah={240} style={{ overflowWrap: "anywhere", overflowY: "auto" }} tabIndex={0}>
         {rows.map(({ row, why }) => (
           <Text key={`${row} ${why}`} size="sm">

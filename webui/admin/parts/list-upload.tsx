@@ -62,13 +62,12 @@ export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", dr
 }
 
 function PastedList({ bring }: Pick<Props, "bring">) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const [pasted, setPasted] = useState("");
   return (
     <>
       <TextareaField
-        label={say("import.paste")}
-        description={say("import.paste.hint")}
+        {...labelled("import.paste")}
         value={pasted}
         change={setPasted}
         minRows={4}

@@ -74,7 +74,6 @@ export function TitledNameInput({ value: { name, title }, change, hint, isInAddr
       value={title}
       change={(value) => change({ title: value, name: toUrlName(value).slice(0, maxNameLength) })}
       maxLength={maxTitleLength}
-      autoComplete="off"
       required
       withAsterisk={false}
       data-autofocus
@@ -92,7 +91,6 @@ export function TitleInput({ value, change, hint }: Bound<string> & { readonly h
       value={value}
       change={change}
       maxLength={maxTitleLength}
-      autoComplete="off"
     />
   );
 }

@@ -7,6 +7,7 @@ import { Link } from "wouter";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import classes from "./page-head.module.css";
+import { PageTitleContext } from "../../shared/page-title.ts";
 
 interface HeadSlot {
   /** The element above the frame's tabs, into which the page's head is drawn. */
@@ -19,7 +20,7 @@ interface HeadSlot {
 export const HeadSlotContext = createContext<HeadSlot | undefined>(undefined);
 
 interface Props {
-  readonly title: string;
+  readonly title?: string;
   /** Short dimmed text beside the title, such as the date. */
   readonly beside?: ReactNode;
   /** A sentence at the top of the page, below the tabs. */
@@ -27,7 +28,9 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function PageHead({ title, beside, hint, children }: Props) {
+export function PageHead(props: Props) {
+  const pageTitle = useContext(PageTitleContext);
+  const { title = pageTitle, beside, hint, children } = props;
   useDocumentTitle(title);
   const slot = useContext(HeadSlotContext);
   const visibleTitle = slot?.title ?? title;

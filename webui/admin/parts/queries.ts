@@ -2,6 +2,7 @@
 // once.
 import { sortByName } from "../../shared/names.ts";
 import { apiQuery } from "../../shared/queries.ts";
+import { useQuery } from "@tanstack/react-query";
 
 /**
  * Polling interval for values such as memory and disk use, which change without an event. Everything else is
@@ -18,3 +19,4 @@ export const terminalsQuery = apiQuery("GET /api/v1/terminals", {
 });
 export const statusQuery = apiQuery("GET /api/v1/status", { refetchInterval: slowPollMs });
 export const settingsQuery = apiQuery("GET /api/v1/settings");
+export const usePrinters = () => useQuery(printersQuery).data ?? [];

@@ -19,7 +19,7 @@ export function ReasonForm({ submit, action, children, ...field }: Props) {
   const form = useFields({ reason: "" }, { validate: { reason: isNotEmpty(say("home.reason.missing")) } });
   return (
     <Form action={action} onSubmit={form.onSubmit(({ reason }) => action.mutate(reason.trim()))} gap="xs">
-      <TextField {...field} autoComplete="off" autoFocus data-autofocus {...form.bind("reason")} />
+      <TextField {...field} autoFocus data-autofocus {...form.bind("reason")} />
       <FormFoot label={submit}>{children}</FormFoot>
     </Form>
   );

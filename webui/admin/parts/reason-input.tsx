@@ -5,11 +5,10 @@ import { maxLengthOf } from "../../shared/limits.ts";
 import { useWords } from "../../shared/words.tsx";
 
 export function ReasonInput(props: ComponentProps<typeof TextField>) {
-  const { say } = useWords();
+  const { labelled } = useWords();
   return (
     <TextField
-      label={say("admin.credit.reason")}
-      description={say("admin.credit.reason.hint")}
+      {...labelled("admin.credit.reason")}
       maxLength={maxLengthOf("POST /api/v1/users/{login}/top-ups", "reason")}
       {...props}
     />

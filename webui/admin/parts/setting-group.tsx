@@ -1,7 +1,6 @@
 // Shows one group of settings, on a page or in a drawer. The URL says which setting is open, and of which box.
-import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
+import { Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { useAddressParams } from "../../shared/address.ts";
 import { NativeSelectField } from "../../shared/choices.tsx";
@@ -17,6 +16,7 @@ import { FixedNote, isFixedSetting } from "./setting-input.tsx";
 import { SettingsForm } from "./settings-form.tsx";
 import { toTypedText } from "./setting-lists.ts";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 export function SettingGroup({ group }: { readonly group: SettingGroupName }) {
   const { say } = useWords();
@@ -115,9 +115,9 @@ function SettingRow({ setting, showsScope, editAt }: RowProps) {
         </Hint>
       </div>
       {!isFixedSetting(setting) && (
-        <Anchor component={Link} href={editAt} size="sm" aria-label={say("settings.edit", { label })}>
+        <PageLink href={editAt} size="sm" aria-label={say("settings.edit", { label })}>
           {say("service.change")}
-        </Anchor>
+        </PageLink>
       )}
     </div>
   );

@@ -1,8 +1,7 @@
 // Renders the right input for a setting's type. Every value is edited as text, in the form that the API
 // accepts.
-import { Anchor } from "@mantine/core";
 import type { ReactNode } from "react";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { type Bound, TextField } from "../../shared/form.tsx";
@@ -11,6 +10,7 @@ import classes from "./setting-group.module.css";
 import { advancedUrl } from "./setting-groups.ts";
 import { settingSearchUrl } from "./urls.ts";
 import { TextareaField } from "./textarea-field.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 interface Props extends Bound<string> {
   readonly setting: SettingView;
@@ -28,9 +28,9 @@ export function FixedNote({ setting: { name, source, where = "" } }: { readonly 
   if (source === "cluster") return say("settings.fixed.cluster");
   if (path !== advancedUrl)
     return (
-      <Anchor component={Link} href={settingSearchUrl(name)} inherit underline="always">
+      <PageLink href={settingSearchUrl(name)} inherit underline="always">
         {say("settings.fixed.elsewhere")}
-      </Anchor>
+      </PageLink>
     );
   return say(source === "file" ? "settings.fixed" : "settings.fixed.flag", { where });
 }

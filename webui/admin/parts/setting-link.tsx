@@ -1,12 +1,12 @@
 // Links to a group of settings, and from a message to the setting that it speaks of.
-import { Anchor } from "@mantine/core";
-import { Link, useLocation, useSearchParams } from "wouter";
+import { useLocation, useSearchParams } from "wouter";
 import type { Problem } from "../../shared/api.ts";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "./permissions.tsx";
 import { type SettingGroupName, settingGroups } from "./setting-groups.ts";
 import { findRefusalLink, findSettingLink } from "./setting-links.ts";
 import { wizardUrl } from "./first-steps.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 interface GroupLinkProps {
   readonly group: SettingGroupName;
@@ -24,9 +24,9 @@ export function SettingGroupLink({ group, label }: GroupLinkProps) {
   const query = new URLSearchParams({ ...(at === path && Object.fromEntries(search)), settings: group });
   if (!usePermissions()("settings.change")) return null;
   return (
-    <Anchor component={Link} href={`${at}?${query}`} size="sm" fw={500} w="fit-content">
+    <PageLink href={`${at}?${query}`} size="sm" fw={500} w="fit-content">
       {label ?? say(`settings.group.${group}`)}
-    </Anchor>
+    </PageLink>
   );
 }
 
@@ -38,9 +38,9 @@ function LinkTo({ at }: { readonly at: string | undefined }) {
   return (
     <>
       {" "}
-      <Anchor component={Link} href={at} inherit underline="always">
+      <PageLink href={at} inherit underline="always">
         {say("admin.fix.setting")}
-      </Anchor>
+      </PageLink>
     </>
   );
 }

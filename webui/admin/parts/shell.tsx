@@ -17,6 +17,7 @@ import { OwnAccountButton } from "./own-account.tsx";
 import { SettingsDrawer } from "./settings-drawer.tsx";
 import classes from "./shell.module.css";
 import { Allowed } from "./permissions.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 interface Props {
   /**
@@ -94,8 +95,7 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
         <HelpLink place={help} />
       </div>
       <Allowed to="box.see">
-        <Anchor
-          component={Link}
+        <PageLink
           href="/admin/about"
           onClick={close}
           display="block"
@@ -106,7 +106,7 @@ function Foot({ help, close }: Pick<Props, "help"> & { readonly close: () => voi
           py={3}
         >
           {say("settings.version")}
-        </Anchor>
+        </PageLink>
       </Allowed>
     </div>
   );

@@ -54,7 +54,7 @@ export function SlipsButton({
 }
 
 export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const [by, setBy] = useState<"paper" | "mail">("paper");
   const isMailOn = useIsServiceOn()("mail");
   const [codes, setCodes] = useState(true);
@@ -92,7 +92,7 @@ export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
           aria-label={say("slips.by")}
           value={by}
           onChange={(value) => setBy(value === "mail" ? "mail" : "paper")}
-          data={(["paper", "mail"] as const).map((value) => ({ value, label: say(`slips.by.${value}`) }))}
+          data={optionsOf("slips.by", ["paper", "mail"])}
         />
       )}
       {by === "paper" && <CheckboxField label={say("slips.codes")} value={codes} change={setCodes} />}
@@ -106,7 +106,7 @@ export function SlipsForm({ logins }: { readonly logins: readonly string[] }) {
       <ProblemNotice error={error ?? preview.error} />
       <Group>
         <Button
-          leftSection={<Icon size={18} aria-hidden />}
+          leftSection={<Icon aria-hidden />}
           disabled={n === 0 || preview.isPlaceholderData}
           loading={isPending || preview.isLoading}
           onClick={() => mutate()}

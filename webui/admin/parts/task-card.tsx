@@ -1,10 +1,10 @@
 // The card of one task of the settings, and the quiet line of one that is off.
-import { Anchor, Text } from "@mantine/core";
+import { Text } from "@mantine/core";
 import type { Icon } from "@tabler/icons-react";
 import { createContext, type ReactNode, use, useId } from "react";
-import { Link } from "wouter";
 import { Glyph } from "./marks.tsx";
 import classes from "./task-card.module.css";
+import { PageLink } from "../../shared/links.tsx";
 
 const TitleId = createContext("");
 
@@ -61,7 +61,7 @@ export function QuietLine({ Icon, title, what, children }: Props) {
 
 /** Many tasks have a link of the same name, so a screen reader adds the task's title. */
 export const TaskLink = ({ at, label }: { readonly at: string; readonly label: string }) => (
-  <Anchor component={Link} href={at} size="sm" fw={500} aria-describedby={use(TitleId)}>
+  <PageLink href={at} size="sm" fw={500} aria-describedby={use(TitleId)}>
     {label}
-  </Anchor>
+  </PageLink>
 );

@@ -1,10 +1,10 @@
 // Form for a contract with a payment provider: the provider's own fields, the top-up amounts, and the URLs to
 // register with the provider.
-import { Alert, Group, PasswordInput, Stack, Text, TextInput } from "@mantine/core";
+import { Alert, Group, Stack, Text } from "@mantine/core";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { SwitchField } from "../../shared/choices.tsx";
 import { bindParts, type Fields, useFields } from "../../shared/fields.ts";
-import { type Bound, FormFoot, TextField } from "../../shared/form.tsx";
+import { type Bound, FormFoot, PasswordField, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { IconAddressBook } from "@tabler/icons-react";
@@ -87,7 +87,6 @@ export function ContractForm({ contract, providers, done, added }: Props) {
         placeholder="5 10 20"
         {...form.bind("amounts")}
         error={parsedAmounts.includes(undefined) ? say("page.amount.wrong") : undefined}
-        autoComplete="off"
       />
       <SiteSelect {...form.bind("site")} />
       {contract && <RegistrationUrls contract={contract} isNeeded={provider?.registersAddress ?? false} />}
@@ -150,18 +149,17 @@ function ProviderFields({ provider, contract, fields, set }: ProviderFieldsProps
           data={options}
         />
       );
-    const Input = secret ? PasswordInput : TextInput;
+    const Input = secret ? PasswordField : TextField;
     return (
       <Input
         key={name}
         label={label}
-        {...(isStored ? { description: say("contracts.secret.kept") } : {})}
+        description={isStored && say("contracts.secret.kept")}
         value={value}
-        onChange={(event) => setField(event.currentTarget.value)}
+        change={setField}
         required={!optional && !isStored}
         withAsterisk={false}
         maxLength={maxLengthOf("PUT /api/v1/payment-contracts/{contract}", "fields")}
-        autoComplete={secret ? "new-password" : "off"}
         spellCheck={false}
       />
     );

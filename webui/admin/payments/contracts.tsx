@@ -6,11 +6,11 @@ import type {
 } from "../../../daemon/features/payments/routes/contracts.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { ContractForm } from "./contract-form.tsx";
 
@@ -21,20 +21,19 @@ export function PaymentContractsPage() {
   const aside = useAside();
   const { contracts, providers = [] } = data ?? {};
   const selected = contracts?.find(({ name }) => name === aside.open);
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.payment-contracts")} hint={say("contracts.hint")}>
+      <PageHead hint={say("contracts.hint")}>
         <AddButton onClick={aside.add} disabled={!data}>
           {say("contracts.add")}
         </AddButton>
       </PageHead>
       <DataTable
-        name={say("admin.page.payment-contracts")}
-        columns={buildColumns(words, providers, aside.addressOf)}
+        columns={buildColumns(words, providers)}
         rows={contracts}
+        error={error}
         keyOf={({ name }) => name}
-        empty={{ title: say("contracts.none"), hint: say("contracts.none.hint") }}
+        empty="contracts.none"
       />
       <Aside
         title={say("contracts.add")}
@@ -58,13 +57,12 @@ export function PaymentContractsPage() {
 const buildColumns = (
   { say, money }: Words,
   providers: readonly PaymentProviderView[],
-  addressOf: AsideControls["addressOf"],
 ): Column<PaymentContractView>[] => [
   {
     key: "name",
     head: say("admin.name"),
     text: ({ name, title = name }) => title,
-    link: ({ name }) => addressOf(name),
+    link: ({ name }) => drawerUrl(name),
   },
   {
     key: "provider",

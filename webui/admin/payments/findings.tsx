@@ -1,11 +1,10 @@
 // Lists online payments that no box could enter in the ledger, with a form in which an administrator resolves
 // each.
-import { Anchor, Divider, Radio, Stack, Table, Text, Title } from "@mantine/core";
+import { Divider, Radio, Stack, Table, Text, Title } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { PaymentFindingView } from "../../../daemon/features/payments/routes/payment-findings.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -16,6 +15,7 @@ import { Aside, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 /** Only this many of the oldest unresolved payments are shown; newer ones appear as these are resolved. */
 const maxShown = 20;
@@ -62,9 +62,7 @@ export function PaymentFindings() {
                     {formatFindingAmount(words, finding)}
                   </Table.Td>
                   <Table.Td ta="right">
-                    <Anchor component={Link} href={aside.addressOf(finding.id)}>
-                      {say("payments.findings.open")}
-                    </Anchor>
+                    <PageLink href={aside.addressOf(finding.id)}>{say("payments.findings.open")}</PageLink>
                   </Table.Td>
                 </Table.Tr>
               ))}
@@ -101,7 +99,7 @@ function FindingDetails({ finding, onSettled }: FindingProps) {
   return (
     <Stack>
       <Text>{say(`payments.finding.${kind}.hint`)}</Text>
-      <Facts facts={facts.filter(([, value]) => value !== "")} />
+      <Facts facts={facts} />
       <Allowed to="settings.change">
         <SettlementForm finding={finding} onSettled={onSettled} />
       </Allowed>

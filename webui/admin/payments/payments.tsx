@@ -1,24 +1,25 @@
 // Online payments page: lists each payment's state, queries the provider about one, and reconciles against
 // the provider's statement.
-import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useMemo, useState } from "react";
-import { Link } from "wouter";
 import type { PaymentView } from "../../../daemon/features/payments/routes/payments.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { PaymentFindings } from "./findings.tsx";
 import { PaymentReversal } from "./reversal.tsx";
 import { StatementReconciliation } from "./statement.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 const pageSize = 1_000;
 /**
@@ -51,19 +52,18 @@ export function PaymentsPage() {
   const openedPayment = usePaymentById(aside.open ?? "");
   const rows = useMemo(() => (searchedPayment ? [searchedPayment] : data?.payments), [searchedPayment, data]);
   const selected = rows?.find(({ id }) => id === aside.open) ?? openedPayment;
-  if (error && !data) return <LoadError error={error} />;
   return (
     <Stack>
-      <PageHead title={say("admin.page.payments")} hint={say("payments.hint")} />
+      <PageHead hint={say("payments.hint")} />
       <PaymentFindings />
       <StatementReconciliation />
       <DataTable
-        name={say("admin.page.payments")}
-        columns={buildColumns(words, aside.addressOf)}
+        columns={buildColumns}
         rows={rows}
+        error={error}
         total={searchedPayment ? 1 : data?.total}
         keyOf={({ id }) => id}
-        empty={{ title: say("payments.none"), hint: say("payments.none.hint") }}
+        empty="payments.none"
       />
       <Group>
         {cursor !== undefined && (
@@ -106,7 +106,7 @@ export function describePaymentState(
   ].join(", ");
 }
 
-const buildColumns = (words: Words, addressOf: AsideControls["addressOf"]): Column<PaymentView>[] => {
+const buildColumns = (words: Words): Column<PaymentView>[] => {
   const { say, date, when } = words;
   return [
     {
@@ -114,9 +114,9 @@ const buildColumns = (words: Words, addressOf: AsideControls["addressOf"]): Colu
       head: say("payments.at"),
       text: ({ at }) => date(at),
       show: ({ id, at }) => (
-        <Anchor component={Link} href={addressOf(id)} title={date(at)}>
+        <PageLink href={drawerUrl(id)} title={date(at)}>
           {when(at)}
-        </Anchor>
+        </PageLink>
       ),
       sort: ({ at }) => at,
     },
@@ -157,9 +157,9 @@ function PaymentDetails({ payment }: { readonly payment: PaymentView }) {
             login === "" ? (
               say("payments.payer-gone")
             ) : (
-              <Anchor key="person" component={Link} href={accountUrl(login)}>
+              <PageLink key="person" href={accountUrl(login)}>
                 {name}
-              </Anchor>
+              </PageLink>
             ),
           ],
           [say("payments.at"), date(at)],
@@ -173,7 +173,11 @@ function PaymentDetails({ payment }: { readonly payment: PaymentView }) {
       </Group>
       {statusCheck.data && <Text role="status">{say("payments.asked")}</Text>}
       <ProblemNotice error={statusCheck.error} />
-      {state === "paid" && !trial && <PaymentReversal payment={payment} />}
+      {state === "paid" && !trial && (
+        <Allowed to="settings.change">
+          <PaymentReversal payment={payment} />
+        </Allowed>
+      )}
     </Stack>
   );
 }

@@ -8,18 +8,13 @@ import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { Allowed } from "../parts/permissions.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
-export function PaymentReversal({ payment }: { readonly payment: PaymentView }) {
-  return (
-    <Allowed to="settings.change">
-      <ReversalForm payment={payment} />
-    </Allowed>
-  );
-}
-
-function ReversalForm({ payment: { id, amount: paid, reversed = 0 } }: { readonly payment: PaymentView }) {
+export function PaymentReversal({
+  payment: { id, amount: paid, reversed = 0 },
+}: {
+  readonly payment: PaymentView;
+}) {
   const { say } = useWords();
   const form = useFields({ amount: (paid - reversed) as number | undefined, reason: "" });
   const { amount, reason } = form.values;

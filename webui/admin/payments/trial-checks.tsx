@@ -14,7 +14,7 @@ export function TrialChecks({ trial: { known, checks } }: { readonly trial: Cont
       {[...new Set(checks.map(({ result }) => result))].map((result) => (
         <Stack key={result} gap={4} align="flex-start">
           <StatusBadge tone={tones[result]}>{say(`contracts.trial.result.${result}`)}</StatusBadge>
-          <List size="sm" style={{ overflowWrap: "anywhere" }}>
+          <List size="sm" className="wraps">
             {checks
               .filter((check) => check.result === result)
               .map(({ name, text }) => (

@@ -34,7 +34,7 @@ export function AccountActs({ user, changeCredit }: Props) {
       <Allowed to="money.correct">
         <Button
           variant="default"
-          leftSection={<IconGift size={16} aria-hidden />}
+          leftSection={<IconGift aria-hidden />}
           onClick={() => changeCredit({ kind: "grant" })}
         >
           {say("admin.credit.grant")}
@@ -55,7 +55,7 @@ function TakePaymentButton({ user, changeCredit }: Props) {
   return (
     <Button
       variant={pays === "credit" || beyond === "credit" ? "filled" : "default"}
-      leftSection={<IconCashRegister size={16} aria-hidden />}
+      leftSection={<IconCashRegister aria-hidden />}
       onClick={() => changeCredit({ kind: "top-up" })}
     >
       {say("admin.credit.top-up")}

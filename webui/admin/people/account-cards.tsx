@@ -68,13 +68,7 @@ function AddCardForm({ login, close }: { readonly login: string; readonly close:
   const isReady = number.trim().length >= minLengthOf("POST /api/v1/users/{login}/cards", "number");
   return (
     <Form action={add} isReady={isReady} gap="xs">
-      <TextField
-        label={say("admin.secrets.card")}
-        {...form.bind("number")}
-        autoFocus
-        autoComplete="off"
-        spellCheck={false}
-      />
+      <TextField label={say("admin.secrets.card")} {...form.bind("number")} autoFocus spellCheck={false} />
       <ExpiryInput label={say("admin.card.end")} change={(end = 0) => form.setFieldValue("endsAt", end)} />
       <FormFoot label={say("admin.secrets.card.give")} size="xs" row={{ gap: "xs" }}>
         <Button variant="subtle" size="xs" onClick={close}>

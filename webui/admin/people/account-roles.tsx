@@ -78,7 +78,7 @@ function RoleFields({
   readonly choice: RoleChoice;
   readonly change: (choice: RoleChoice) => void;
 }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const { scope } = useSession();
   // An administrator of some sites or departments gives roles only there.
   const isEverywhere = choice.sites.length + choice.departments.length === 0;
@@ -93,8 +93,7 @@ function RoleFields({
       {roles.map((role) => (
         <Checkbox
           key={role}
-          label={say(`roles.${role}`)}
-          description={say(`roles.${role}.hint`)}
+          {...labelled(`roles.${role}`)}
           checked={choice.roles.includes(role)}
           onChange={() => toggle(role)}
         />

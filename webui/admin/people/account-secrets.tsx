@@ -105,7 +105,6 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
             value={secret}
             change={change}
             maxLength={newPasswordProps.maxLength}
-            autoComplete="new-password"
             visibilityToggleButtonProps={{ "aria-label": say("admin.secrets.look"), tabIndex: 0 }}
           />
         ) : (
@@ -115,7 +114,6 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
             change={(text) => change(text.replaceAll(/\D/g, ""))}
             inputMode="numeric"
             maxLength={maxLengthOf("PUT /api/v1/users/{login}/code", "code")}
-            autoComplete="off"
           />
         )
       }

@@ -1,7 +1,7 @@
 // Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
-import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
+import { Skeleton, Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
-import { Link, useParams } from "wouter";
+import { useParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAddressParams } from "../../shared/address.ts";
 import { useApi } from "../../shared/queries.ts";
@@ -28,6 +28,7 @@ import { MissingGroups } from "./missing-groups.tsx";
 import { RightsOnHold } from "./rights-on-hold.tsx";
 import { StandingBadge } from "./standing.tsx";
 import { PersonTimeline, useWaitingCount } from "./timeline.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function AccountPage() {
   const { say } = useWords();
@@ -129,9 +130,9 @@ function AccountTabs({ user, changeCredit }: Props & { readonly changeCredit: (a
       {may("people.change") && (
         <Text size="sm">
           {say("person.groups.give")}{" "}
-          <Anchor component={Link} href="?tab=limits&edit=groups" size="sm" underline="always">
+          <PageLink href="?tab=limits&edit=groups" size="sm" underline="always">
             {say("person.groups.change")}
-          </Anchor>
+          </PageLink>
         </Text>
       )}
       <QuotaSection kind="user" name={user.login} />

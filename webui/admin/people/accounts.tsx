@@ -45,7 +45,7 @@ export function AccountsPage() {
   if (withoutGuests && group === "guests") return <Redirect to="/admin/visitors/guests" replace />;
   return (
     <>
-      <PageHead title={say("admin.page.accounts")} hint={say("admin.accounts.hint")}>
+      <PageHead hint={say("admin.accounts.hint")}>
         <Allowed to="people.change">
           <UserImportButton />
           {!withoutGuests && <AddGuestButton />}
@@ -54,7 +54,6 @@ export function AccountsPage() {
       </PageHead>
       <ActivityOffer />
       <PeopleList
-        name={say("admin.page.accounts")}
         narrow={group === "here" && withoutGuests && !params.has("q") ? { withoutGuests } : narrow}
         empty={{ title: say(none), hint: say(`${none}.hint`) }}
         tools={
@@ -78,19 +77,14 @@ export function AccountsPage() {
 }
 
 export function GuestsPage() {
-  const { say } = useWords();
   return (
     <>
-      <PageHead title={say("admin.page.guests")}>
+      <PageHead>
         <Allowed to="people.change">
           <AddGuestButton />
         </Allowed>
       </PageHead>
-      <PeopleList
-        name={say("admin.page.guests")}
-        narrow={groups.guests.narrow}
-        empty={{ title: say("guest.none"), hint: say("guest.none.hint") }}
-      />
+      <PeopleList narrow={groups.guests.narrow} empty="guest.none" />
     </>
   );
 }
@@ -100,7 +94,7 @@ function AddGuestButton() {
   const [opened, { open, close }] = useDisclosure(false);
   return (
     <>
-      <Button variant="default" leftSection={<IconUserPlus size={18} aria-hidden />} onClick={open}>
+      <Button variant="default" leftSection={<IconUserPlus aria-hidden />} onClick={open}>
         {say("guest.add")}
       </Button>
       <AddGuestDrawer opened={opened} close={close} />

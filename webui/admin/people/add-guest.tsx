@@ -67,7 +67,7 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
       isReady={endsAt !== undefined}
       onSubmit={() => endsAt !== undefined && add.mutate(endsAt)}
     >
-      <TextField label={say("guest.name")} {...form.bind("name")} autoComplete="off" data-autofocus />
+      <TextField label={say("guest.name")} {...form.bind("name")} data-autofocus />
       <ExpiryInput label={say("guest.ends")} first={defaultEnd} change={form.set("endsAt")} />
       <MoneyInput label={say("guest.credit")} onAmount={form.set("credit")} />
       {(credit ?? 0) > 0 && <CreditOriginInput origins={newCreditOrigins} {...form.bind("creditAs")} />}
@@ -116,7 +116,7 @@ function GuestSlip({
       </article>
       <Alert color="yellow">{say("guest.slip.hint")}</Alert>
       <Group>
-        <Button leftSection={<IconPrinter size={18} aria-hidden />} onClick={() => window.print()}>
+        <Button leftSection={<IconPrinter aria-hidden />} onClick={() => window.print()}>
           {say("guest.slip.print.act")}
         </Button>
         <Button variant="default" onClick={next}>

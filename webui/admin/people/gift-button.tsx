@@ -20,11 +20,7 @@ export function GiftButton({ to, done }: Props) {
   return (
     <Allowed to="money.correct">
       {(!isSelection || to.users.length > 0) && (
-        <Button
-          variant="default"
-          leftSection={<IconGift size={18} aria-hidden />}
-          onClick={() => setOpen(true)}
-        >
+        <Button variant="default" leftSection={<IconGift aria-hidden />} onClick={() => setOpen(true)}>
           {say(isSelection ? "origin.offered" : "gift.everyone")}
         </Button>
       )}

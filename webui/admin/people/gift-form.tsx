@@ -1,7 +1,6 @@
 // Form that offers the same credit to a selection of users or to a whole unit. It shows the cost first.
 import { Text } from "@mantine/core";
 import type { Gift, GiftResult } from "../../../daemon/features/credit/routes/gifts.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { type Body, callApi, newIdempotencyKey } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
@@ -64,10 +63,10 @@ export function GiftForm({ to, done }: FormProps) {
 }
 
 const formatSums = (
-  { money, language }: Words,
+  { money, calendarDay }: Words,
   amount: number,
   { total, until }: Pick<GiftResult, "total" | "until">,
-) => ({ amount: money(amount), total: money(total), day: formatDay(language, Date.parse(until), "UTC") });
+) => ({ amount: money(amount), total: money(total), day: calendarDay(until) });
 
 /** Sends a gift, and reports it in a toast that can take it back. */
 function useGift(done: () => void) {

@@ -1,7 +1,7 @@
 // Sections for the groups inside a group, and for the group that holds a department's people.
-import { ActionIcon, Anchor, Button, Group, Text } from "@mantine/core";
+import { ActionIcon, Button, Group, Text } from "@mantine/core";
 import { IconPlus, IconX } from "@tabler/icons-react";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -16,6 +16,7 @@ import { Section } from "../parts/section.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { saveUnit, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 interface Move {
   readonly child: string;
@@ -53,9 +54,7 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
         <Group gap="sm">
           {unit.groups.map((child) => (
             <Group key={child} gap={2} wrap="nowrap">
-              <Anchor component={Link} href={unitUrl("group", child)}>
-                {titleOf(child)}
-              </Anchor>
+              <PageLink href={unitUrl("group", child)}>{titleOf(child)}</PageLink>
               {mayChange && (
                 <ActionIcon
                   variant="subtle"
@@ -78,7 +77,7 @@ export function ChildGroups({ unit }: { readonly unit: UnitDetails }) {
         >
           <Group align="flex-end" gap="xs">
             <GroupInput label={say("group.children.add")} {...form.bind("typed")} />
-            <SubmitButton variant="default" leftSection={<IconPlus size={18} aria-hidden />}>
+            <SubmitButton variant="default" leftSection={<IconPlus aria-hidden />}>
               {say("unit.member.add.act", { name: titleOf(typed) })}
             </SubmitButton>
           </Group>

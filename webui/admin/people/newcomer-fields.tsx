@@ -26,7 +26,7 @@ interface Props {
 const maxNamePartLength = Math.floor((maxLengthOf("POST /api/v1/users", "name") - 1) / 2);
 
 export function IdentityFields({ form, isAdded }: Props) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const school = useSchoolGroups();
   const { titleOf } = useUnitNames("group");
   const { values } = form;
@@ -62,10 +62,7 @@ export function IdentityFields({ form, isAdded }: Props) {
           aria-label={say("first-run.list.kind")}
           value={kind}
           onChange={(value) => form.setValues({ kind: value === "staff" ? "staff" : "pupils" })}
-          data={(["pupils", "staff"] as const).map((value) => ({
-            value,
-            label: say(`admin.accounts.add.${value}`),
-          }))}
+          data={optionsOf("admin.accounts.add", ["pupils", "staff"])}
           disabled={isAdded}
         />
       )}
@@ -108,7 +105,6 @@ export function RareFields({ form, isAdded, reader }: Props & { readonly reader:
       <TextField
         label={say("admin.account.email")}
         maxLength={personFields.email.maxLength}
-        autoComplete="off"
         disabled={isAdded}
         {...form.bind("email")}
       />
@@ -127,7 +123,6 @@ export function RareFields({ form, isAdded, reader }: Props & { readonly reader:
           change={(text) => form.setValues({ code: text.replaceAll(/\D/g, "") })}
           inputMode="numeric"
           maxLength={maxLengthOf("PUT /api/v1/users/{login}/code", "code")}
-          autoComplete="off"
         />
         <MoneyInput label={say("admin.accounts.first-credit")} onAmount={form.set("credit")} />
       </SimpleGrid>

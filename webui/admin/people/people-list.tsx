@@ -8,7 +8,6 @@ import { type ApiInput, callApi } from "../../shared/api.ts";
 import { maximumOf, maxItemsOf, toSearch } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { derivedKey } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink, type TableProps } from "../../shared/table.tsx";
 import { useTableView } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -118,7 +117,7 @@ interface Props extends Pick<TableProps<UserView>, "name" | "empty" | "tools"> {
   readonly actions?: (chosen: readonly UserView[], done: () => void) => ReactNode;
 }
 
-export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }: Props) {
+export function PeopleList({ narrow, seldom = [], actions, ...table }: Props) {
   const words = useWords();
   const { say } = words;
   const { filter, sort } = useTableView();
@@ -157,15 +156,14 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }:
   );
   const nameOf = (id: string): string => rows?.find((user) => user.id === id)?.name ?? id;
   const done = (): void => selection.select(new Set());
-  if (error && !data) return <LoadError error={error} />;
   return (
     <DataTable
-      name={name}
+      {...table}
       columns={columns}
       rows={rows}
+      error={error}
       keyOf={({ id }) => id}
       partial={partial}
-      empty={empty}
       {...(!mayAct
         ? {}
         : {
@@ -180,7 +178,6 @@ export function PeopleList({ name, empty, narrow, seldom = [], tools, actions }:
               ),
             },
           })}
-      tools={tools}
     />
   );
 }
@@ -284,9 +281,7 @@ function buildColumns(
       key: "credit",
       head: say("admin.account.credit"),
       text: formatCredit,
-      sort: ({ limited, spendable }) => (limited ? spendable : Number.MAX_SAFE_INTEGER),
-      cell: ({ balance }) => balance / 10_000,
-      figures: true,
+      amount: ({ balance }) => balance,
       strong: true,
     },
     {
@@ -300,7 +295,6 @@ function buildColumns(
       key: "cards",
       head: say("admin.account.ways"),
       text: formatCredentials,
-      sort: ({ cards }) => count(cards),
       seldom: true,
     },
     {

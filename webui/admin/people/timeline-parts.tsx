@@ -1,9 +1,8 @@
 // A job that was finished at another printer, as one event of a timeline.
-import { Anchor } from "@mantine/core";
-import { Link } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { useWords } from "../../shared/words.tsx";
 import { endedJobUrl, jobUrl } from "../parts/urls.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 /** Keeps only the newest entry of each job that has several parts. */
 export const foldParts = (entries: readonly TimelineEntry[]): TimelineEntry[] =>
@@ -20,8 +19,7 @@ export function JobParts({ parts }: { readonly parts: NonNullable<TimelineEntry[
       {say("rest.story", { n: parts.length })}
       {parts.map(({ job, state, printer, impressions, price, sentence }, i) => (
         <div key={job}>
-          <Anchor
-            component={Link}
+          <PageLink
             href={state === "waiting" || state === "printing" ? jobUrl(job) : endedJobUrl(job)}
             inherit
             c="inherit"
@@ -37,7 +35,7 @@ export function JobParts({ parts }: { readonly parts: NonNullable<TimelineEntry[
             ]
               .filter(Boolean)
               .join(" · ")}
-          </Anchor>
+          </PageLink>
         </div>
       ))}
     </>

@@ -1,6 +1,5 @@
 // The buttons that fix the problem of an event in a user's timeline.
 import { Button } from "@mantine/core";
-import { Link } from "wouter";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
@@ -9,6 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 import type { CreditAct } from "../credit/account-credit.tsx";
 import { Allowed, type Permission, usePermissions } from "../parts/permissions.tsx";
 import { endedJobUrl, jobUrl, printerUrl } from "../parts/urls.ts";
+import { LinkButton } from "../../shared/links.tsx";
 
 const isLive = ({ state, remedy }: TimelineEntry): boolean =>
   state === "waiting" ||
@@ -95,13 +95,12 @@ export function Remedies({ entry, changeCredit }: Props) {
     );
   const setting = settingUrlOf(entry);
   return (
-    <Button
+    <LinkButton
       variant={setting ? "default" : "subtle"}
       size={setting ? "xs" : "compact-xs"}
-      component={Link}
       href={setting ?? jobUrlOf(entry) ?? ""}
     >
       {label}
-    </Button>
+    </LinkButton>
   );
 }

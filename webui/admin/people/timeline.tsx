@@ -1,6 +1,6 @@
 // Timeline of a user's jobs and credit changes, newest first. Each event shows why it happened and how to fix
 // it. The timeline answers "why could she not print?".
-import { Anchor, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import {
   IconArrowBackUp,
@@ -13,7 +13,6 @@ import {
   IconTrash,
   IconX,
 } from "@tabler/icons-react";
-import { Link } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import type { TimelineEntry } from "../../../daemon/http/schemas/timeline.ts";
 import { callApi } from "../../shared/api.ts";
@@ -28,6 +27,7 @@ import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { foldParts, JobParts } from "./timeline-parts.tsx";
 import { jobUrlOf, Remedies } from "./timeline-remedies.tsx";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 /**
  * The first page is short, so that it fits on the screen together with the waiting jobs that the box adds.
@@ -107,9 +107,9 @@ export function PersonTimeline({ user, isWaitingOnly, changeCredit }: Props) {
       {!entries && !error && <Skeleton h={160} />}
       {entries?.length === 0 && <Text c="dimmed">{say(none)}</Text>}
       {moreLive !== undefined && (
-        <Anchor component={Link} href={`/admin/jobs?q=${encodeURIComponent(user.login)}`} size="sm">
+        <PageLink href={`/admin/jobs?q=${encodeURIComponent(user.login)}`} size="sm">
           {say("timeline.all-waiting", { n: maxLiveJobs + moreLive })}
-        </Anchor>
+        </PageLink>
       )}
       <Timeline name={say("timeline.title")}>
         {entries?.map((entry) => (
@@ -165,16 +165,9 @@ function Entry({ entry, isOpen, changeCredit }: EntryProps) {
   const remedies = <Remedies entry={entry} changeCredit={changeCredit} />;
   const isGone = state === "deleted" || state === "expired";
   const subject = hasDocument ? (
-    <Anchor
-      component={Link}
-      href={address}
-      inherit
-      c="inherit"
-      underline={heading ? "always" : "hover"}
-      dir="auto"
-    >
+    <PageLink href={address} inherit c="inherit" underline={heading ? "always" : "hover"} dir="auto">
       {title || say(isGone ? "admin.job.title-gone" : "portal.untitled")}
-    </Anchor>
+    </PageLink>
   ) : (
     what.charAt(0).toUpperCase() + what.slice(1)
   );

@@ -36,7 +36,7 @@ export function UnitMembers({ unit }: { readonly unit: UnitView }) {
         name={say("unit.members")}
         narrow={{ [unit.kind]: unit.name }}
         seldom={["reserved", "cards", "role", unit.kind === "department" ? "department" : "groups"]}
-        empty={{ title: say("unit.members.none"), hint: say("unit.members.none.hint") }}
+        empty="unit.members.none"
         actions={(chosen, done) => (
           <Allowed to="people.change">
             <RemoveMembersButton unit={unit} chosen={chosen} done={done} />
@@ -90,7 +90,7 @@ function AddMemberForm({ unit }: { readonly unit: UnitView }) {
         <PersonSelect label={say("unit.member.add")} chosen={login} choose={setLogin} />
         <Button
           variant="default"
-          leftSection={<IconUserPlus size={18} aria-hidden />}
+          leftSection={<IconUserPlus aria-hidden />}
           loading={isPending}
           disabled={login === undefined}
           onClick={() => login !== undefined && void add(login)}
@@ -125,11 +125,7 @@ function RemoveMembersButton({ unit, chosen, done }: RemoveProps) {
   const users = preview.preview?.changed.map(({ id }) => id) ?? [];
   return (
     <>
-      <Button
-        variant="default"
-        leftSection={<IconUserMinus size={18} aria-hidden />}
-        onClick={() => setOpen(true)}
-      >
+      <Button variant="default" leftSection={<IconUserMinus aria-hidden />} onClick={() => setOpen(true)}>
         {label(chosen.length)}
       </Button>
       <Aside title={label(chosen.length)} opened={isOpen} close={() => setOpen(false)}>

@@ -54,7 +54,6 @@ export function UnitProfile({ unit }: Props) {
               {...bound}
               placeholder={unit.name}
               maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "title")}
-              autoComplete="off"
             />
           )}
         </ValueFact>
@@ -93,7 +92,7 @@ export function UnitProfile({ unit }: Props) {
 }
 
 function GroupFacts({ unit }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const saving = useSaving(unit);
   const groups = useUnitNames("group");
   const departments = useUnitNames("department");
@@ -106,13 +105,7 @@ function GroupFacts({ unit }: Props) {
         {...saving("parents")}
       >
         {({ value: names, change }) => (
-          <UnitsInput
-            kind="group"
-            label={say("group.parents")}
-            description={say("group.parents.hint")}
-            words={names}
-            change={change}
-          />
+          <UnitsInput kind="group" {...labelled("group.parents")} words={names} change={change} />
         )}
       </ValueFact>
       <ValueFact<string>
@@ -121,14 +114,7 @@ function GroupFacts({ unit }: Props) {
         format={departments.titleOf}
         {...saving("department")}
       >
-        {(bound) => (
-          <UnitInput
-            kind="department"
-            label={say("group.department")}
-            description={say("group.department.hint")}
-            {...bound}
-          />
-        )}
+        {(bound) => <UnitInput kind="department" {...labelled("group.department")} {...bound} />}
       </ValueFact>
     </>
   );
@@ -150,7 +136,6 @@ function SiteFacts({ unit }: Props) {
             description={say("unit.zone.hint")}
             {...bound}
             maxLength={maxLengthOf("PUT /api/v1/sites/{name}", "zone")}
-            autoComplete="off"
           />
         )}
       </ValueFact>

@@ -1,7 +1,6 @@
 // Timeline of a site, group, department or activity: what its people printed, and who changed its settings.
-import { Anchor, Skeleton, Stack } from "@mantine/core";
+import { Skeleton, Stack } from "@mantine/core";
 import { IconPrinter } from "@tabler/icons-react";
-import { Link } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
@@ -10,6 +9,7 @@ import { formatJobTitle } from "../jobs/job-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { maxEvents, RecentEvents, useUnitChanges } from "../parts/unit-events.tsx";
 import { endedJobUrl } from "../parts/urls.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView }) {
   const words = useWords();
@@ -26,9 +26,9 @@ export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView
     at: job.endedAt ?? 0,
     Icon: IconPrinter,
     title: (
-      <Anchor component={Link} href={endedJobUrl(job.id)} inherit c="inherit" dir="auto">
+      <PageLink href={endedJobUrl(job.id)} inherit c="inherit" dir="auto">
         {formatJobTitle(words, job)}
-      </Anchor>
+      </PageLink>
     ),
     detail: [
       job.userName ?? job.login,
@@ -45,13 +45,9 @@ export function UnitTimeline({ unit: { kind, name } }: { readonly unit: UnitView
       <ProblemNotice error={error} />
       <RecentEvents events={[...prints, ...changes]} />
       {data?.next !== undefined && (
-        <Anchor
-          component={Link}
-          href={`/admin/jobs/ended?${new URLSearchParams({ [kind]: name })}`}
-          size="sm"
-        >
+        <PageLink href={`/admin/jobs/ended?${new URLSearchParams({ [kind]: name })}`} size="sm">
           {say("unit.all-prints")}
-        </Anchor>
+        </PageLink>
       )}
     </Stack>
   );

@@ -1,8 +1,8 @@
 // Page of one group, department, activity or site: its figures, then its timeline and members beside its facts.
-import { Anchor, Skeleton, Stack, Text } from "@mantine/core";
+import { Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
-import { Link, useParams } from "wouter";
+import { useParams } from "wouter";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
 import { useApi } from "../../shared/queries.ts";
@@ -25,6 +25,7 @@ import { ChildGroups, DepartmentGroup } from "./group-nesting.tsx";
 import { UnitMembers } from "./unit-members.tsx";
 import { UnitMenu, UnitProfile } from "./unit-profile.tsx";
 import { UnitTimeline } from "./unit-timeline.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function UnitPage({ kind }: { readonly kind: UnitKind }) {
   const { say } = useWords();
@@ -175,17 +176,12 @@ function GroupPrices({ unit }: Props) {
     <Section title={say("unit.prices")}>
       {unit.prices.length === 0 && <Text>{say("unit.prices.none")}</Text>}
       {unit.prices.map(({ price, permille }) => (
-        <Anchor
-          key={price}
-          component={Link}
-          href={`/admin/prices?open=${encodeURIComponent(price)}`}
-          className="figures"
-        >
+        <PageLink key={price} href={`/admin/prices?open=${encodeURIComponent(price)}`} className="figures">
           {say("unit.price.times", {
             price: priceTitle(language, price),
             times: formatFactor(language, permille),
           })}
-        </Anchor>
+        </PageLink>
       ))}
     </Section>
   );

@@ -9,7 +9,7 @@ import { AddButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -17,14 +17,7 @@ import { SharedAccountsImport } from "../lists/import-accounts.tsx";
 import { Aside, AsideButton, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
-import {
-  saveUnit,
-  type UnitKind,
-  unitListTitle,
-  unitsQuery,
-  unitTitle,
-  unitUrl,
-} from "../parts/unit-kinds.ts";
+import { saveUnit, type UnitKind, unitsQuery, unitTitle, unitUrl } from "../parts/unit-kinds.ts";
 
 export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
   const words = useWords();
@@ -36,10 +29,9 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
     () => buildColumns(words, kind === "group" ? (data?.units ?? []) : undefined),
     [words, kind, data],
   );
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say(unitListTitle(kind))} hint={say(`units.hint.${kind}`)}>
+      <PageHead hint={say(`units.hint.${kind}`)}>
         <Allowed to="settings.change">
           {(kind === "activity" || kind === "department") && (
             <AsideButton label={say("import.accounts")} width={560}>
@@ -53,9 +45,9 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
       </PageHead>
       {kind === "activity" && <ActivityOffer />}
       <DataTable
-        name={say(unitListTitle(kind))}
         columns={columns}
         rows={data?.units}
+        error={error}
         keyOf={({ name }) => name}
         empty={{ title: say(`units.none.${kind}`), hint: say("units.none.hint") }}
       />
@@ -68,7 +60,7 @@ export function UnitsPage({ kind }: { readonly kind: UnitKind }) {
 }
 
 /** `groups` is given for the list of groups, which also shows the groups that each is in. */
-function buildColumns({ say, count }: Words, groups: readonly UnitView[] | undefined): Column<UnitView>[] {
+function buildColumns({ say }: Words, groups: readonly UnitView[] | undefined): Column<UnitView>[] {
   const groupTitles = new Map(groups?.map((group) => [group.name, unitTitle(group)]));
   const parentsColumn: Column<UnitView> = {
     key: "parents",
@@ -87,14 +79,7 @@ function buildColumns({ say, count }: Words, groups: readonly UnitView[] | undef
         </Group>
       ),
     },
-    {
-      key: "members",
-      head: say("unit.members"),
-      text: ({ members }) => count(members),
-      sort: ({ members }) => members,
-      cell: ({ members }) => members,
-      figures: true,
-    },
+    { key: "members", head: say("unit.members"), quantity: ({ members }) => members },
     ...(groups ? [parentsColumn] : []),
     { key: "manager", head: say("unit.manager"), text: ({ manager }) => manager?.name ?? "" },
     { key: "comment", head: say("unit.comment") },
@@ -103,7 +88,7 @@ function buildColumns({ say, count }: Words, groups: readonly UnitView[] | undef
 }
 
 function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const [, navigate] = useLocation();
   const form = useFields({ name: "", title: "" });
   const { name, title } = form.values;
@@ -114,8 +99,7 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
   return (
     <Form action={add} isReady={name.trim() !== ""}>
       <TextField
-        label={say("unit.name")}
-        description={say("unit.name.hint")}
+        {...labelled("unit.name")}
         {...form.bind("name")}
         {...(kind === "group" || kind === "activity"
           ? { pattern: "[^,=]+", title: say("admin.price.group.pattern") }
@@ -125,7 +109,6 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
             ? maxLengthOf("PUT /api/v1/groups/{name}", "name")
             : maxLengthOf("PUT /api/v1/departments/{name}", "name")
         }
-        autoComplete="off"
         required
         withAsterisk={false}
         data-autofocus
@@ -134,7 +117,6 @@ function AddUnitForm({ kind }: { readonly kind: UnitKind }) {
         label={say("unit.title")}
         {...form.bind("title")}
         maxLength={maxLengthOf("PUT /api/v1/groups/{name}", "title")}
-        autoComplete="off"
       />
       <FormFoot label={say(`units.add.${kind}`)} />
     </Form>

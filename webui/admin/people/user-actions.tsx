@@ -240,12 +240,7 @@ function ActionForm({ form, chosen, run }: ActionFormProps) {
       {form === "close" && <Text>{say("acts.users.close.hint")}</Text>}
       <ActionDetail form={form} fields={fields} />
       {form === "close" && (
-        <TextField
-          label={say("acts.users.typed", { n })}
-          {...fields.bind("typed")}
-          inputMode="numeric"
-          autoComplete="off"
-        />
+        <TextField label={say("acts.users.typed", { n })} {...fields.bind("typed")} inputMode="numeric" />
       )}
       <ActPreviewList {...preview} />
       <ProblemNotice error={run.error} />

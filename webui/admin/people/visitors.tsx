@@ -1,6 +1,4 @@
 // Page that lists who printed without an account. Those with money left come first.
-import { Anchor } from "@mantine/core";
-import { Link } from "wouter";
 import type { VisitorView } from "../../../daemon/features/people/routes/visits.ts";
 import { callApi } from "../../shared/api.ts";
 import { toSearch } from "../../shared/limits.ts";
@@ -14,6 +12,7 @@ import { PageHead } from "../parts/page-head.tsx";
 import { fetchAllPages, usePages } from "../parts/paging.ts";
 import { Allowed } from "../parts/permissions.tsx";
 import { accountUrl } from "../parts/urls.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 const buildColumns = ({ say, when, count }: Words): Column<VisitorView>[] => [
   {
@@ -47,9 +46,9 @@ const buildColumns = ({ say, when, count }: Words): Column<VisitorView>[] => [
       ended &&
       left > 0 && (
         <Allowed to="money.correct">
-          <Anchor component={Link} href={`/admin/refunds/leavers?q=${login}`} size="sm">
+          <PageLink href={`/admin/refunds/leavers?q=${login}`} size="sm">
             {say("visitors.refund")}
-          </Anchor>
+          </PageLink>
         </Allowed>
       ),
   },
@@ -71,13 +70,9 @@ export function VisitorsPage() {
   const { owed, total } = data?.pages[0] ?? {};
   return (
     <>
-      <PageHead
-        title={say("admin.page.visitors")}
-        hint={owed ? say("visitors.owed", { amount: money(owed) }) : say("visitors.hint")}
-      />
+      <PageHead hint={owed ? say("visitors.owed", { amount: money(owed) }) : say("visitors.hint")} />
       <ProblemNotice error={error} />
       <DataTable
-        name={say("admin.page.visitors")}
         columns={buildColumns}
         rows={data?.pages.flatMap(({ visitors }) => visitors)}
         keyOf={({ id }) => id}

@@ -1,7 +1,6 @@
 // Print room page. It lists the orders that staff must price, print or hand over. It also has the form for
 // the papers and bindings that the print room offers.
-import { Anchor, Button, Group, Stack, Text } from "@mantine/core";
-import { Link } from "wouter";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import type { OrderView } from "../../../daemon/features/print-room/routes.ts";
 import { orderStateKeyOf } from "../../../daemon/words/order-state.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
@@ -12,11 +11,11 @@ import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
-import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
@@ -25,15 +24,13 @@ import { PrintRoomForm } from "./print-room-form.tsx";
 import { effectText } from "../../../daemon/words/rule-effect.ts";
 
 export function OrdersPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const aside = useAside();
   const { data, error } = useApi("GET /api/v1/orders");
   const selected = data?.orders.find(({ id }) => id === aside.open);
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.orders")} hint={say("orders.hint")}>
+      <PageHead hint={say("orders.hint")}>
         <Allowed to="prices.change">
           <Button variant="default" onClick={aside.add}>
             {say("orders.offer")}
@@ -41,11 +38,11 @@ export function OrdersPage() {
         </Allowed>
       </PageHead>
       <DataTable
-        name={say("admin.page.orders")}
-        columns={buildColumns(words, aside.addressOf)}
+        columns={buildColumns}
         rows={data?.orders}
+        error={error}
         keyOf={({ id }) => id}
-        empty={{ title: say("orders.none"), hint: say("orders.none.hint") }}
+        empty="orders.none"
       />
       <Aside title={selected?.title ?? ""} close={aside.close}>
         {selected && <OrderDetails key={`${selected.id} ${selected.state}`} order={selected} />}
@@ -67,27 +64,15 @@ const tones: Readonly<Record<OrderView["state"], Tone>> = {
   canceled: "unknown",
 };
 
-const buildColumns = (
-  { say, money, date, when, language }: Words,
-  addressOf: AsideControls["addressOf"],
-): Column<OrderView>[] => [
+const buildColumns = ({ say, language }: Words): Column<OrderView>[] => [
   {
     key: "title",
     head: say("orders.document"),
-    show: ({ id, title }) => (
-      <Anchor component={Link} href={addressOf(id)} fw={550}>
-        {title || say("portal.untitled")}
-      </Anchor>
-    ),
+    text: ({ title }) => title || say("portal.untitled"),
+    link: ({ id }) => drawerUrl(id),
   },
   { key: "name", head: say("payments.person") },
-  {
-    key: "copies",
-    head: say("portal.copies"),
-    text: ({ copies }) => String(copies),
-    sort: ({ copies }) => copies,
-    figures: true,
-  },
+  { key: "copies", head: say("portal.copies"), quantity: ({ copies }) => copies },
   {
     key: "due",
     head: say("orders.due"),
@@ -95,26 +80,14 @@ const buildColumns = (
     sort: ({ due = "" }) => due,
     cell: ({ due = "" }) => due,
   },
-  {
-    key: "at",
-    head: say("payments.at"),
-    text: ({ at }) => date(at),
-    show: ({ at }) => <Text title={date(at)}>{when(at)}</Text>,
-    sort: ({ at }) => at,
-  },
+  { key: "at", head: say("payments.at"), time: ({ at }) => at },
   {
     key: "state",
     head: say("payments.state"),
     text: (order) => say(orderStateKeyOf(order)),
     tone: ({ state }) => tones[state],
   },
-  {
-    key: "price",
-    head: say("payments.amount"),
-    text: ({ price }) => (price === undefined ? "" : money(price)),
-    sort: ({ price = 0 }) => price,
-    figures: true,
-  },
+  { key: "price", head: say("payments.amount"), amount: ({ price }) => price },
 ];
 
 const formatDue = (language: Words["language"], due: string | undefined): string =>

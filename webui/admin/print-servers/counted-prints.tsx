@@ -54,7 +54,7 @@ export function CountedPrints() {
           <Button
             key={system}
             variant="default"
-            leftSection={<IconDownload size={18} aria-hidden />}
+            leftSection={<IconDownload aria-hidden />}
             loading={script.isPending && script.variables === system}
             onClick={() => script.mutate(system)}
           >

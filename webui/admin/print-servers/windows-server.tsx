@@ -1,9 +1,8 @@
 // Takes over a Windows print server's queues. It reads the server's list of printers, creates matching queues
 // on the box, and generates a script that redirects the server's queues to the box.
-import { Alert, Anchor, Button, Group, List, Stack, Text } from "@mantine/core";
+import { Alert, Button, Group, List, Stack, Text } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { WindowsQueueView } from "../../../daemon/features/print-servers/routes/print-servers.ts";
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -22,6 +21,7 @@ import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { queueModes } from "../parts/queue-modes.ts";
 import { settingUrl } from "../parts/urls.ts";
 import { RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 interface Preview {
   readonly queues: readonly WindowsQueueView[];
@@ -62,7 +62,7 @@ export function WindowsServer() {
 }
 
 function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Preview }) {
-  const { say } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   const [selected, setSelected] = useState<ReadonlySet<string>>(
     () => new Set(queues.flatMap(({ name, uri }) => (uri === undefined ? [] : [name]))),
   );
@@ -86,16 +86,15 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
       {lpdPort === undefined && (
         <Alert color="yellow">
           {`${say("print-servers.windows.lpd")} `}
-          <Anchor component={Link} href={settingUrl("listen.lpd")} size="sm" underline="always">
+          <PageLink href={settingUrl("listen.lpd")} size="sm" underline="always">
             {say("admin.page.settings")}
-          </Anchor>
+          </PageLink>
         </Alert>
       )}
       <SenderNotes />
       <TextField
         maw={480}
-        label={say("print-servers.windows.address")}
-        description={say("print-servers.windows.address.hint")}
+        {...labelled("print-servers.windows.address")}
         placeholder="10.0.0.4"
         {...form.bind("server")}
         error={areAddressesValid ? undefined : say("print-servers.windows.address.bad")}
@@ -105,7 +104,7 @@ function QueueSelection({ preview: { queues, lpdPort } }: { readonly preview: Pr
           label={say("admin.queue.mode")}
           description={say(`admin.queue.mode.${mode}`)}
           {...form.bind("mode")}
-          data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
+          data={optionsOf("mode", queueModes)}
         />
         <ActionButton
           action={addQueues}
@@ -150,23 +149,19 @@ function ScriptDownloads({ redirect, undo }: { readonly redirect: string; readon
   const saveOnClick = (name: string, text: string) => () =>
     downloadBlob(name, new Blob([text], { type: "text/plain;charset=utf-8" }));
   return (
-    <Alert
-      role="status"
-      title={say("print-servers.windows.done")}
-      styles={{ title: { color: "var(--mantine-color-text)" } }}
-    >
+    <Alert role="status" title={say("print-servers.windows.done")}>
       <Stack gap="sm">
         <Text>{say("print-servers.windows.run")}</Text>
         <Group>
           <Button
-            leftSection={<IconDownload size={18} aria-hidden />}
+            leftSection={<IconDownload aria-hidden />}
             onClick={saveOnClick("quoin-redirect.ps1", redirect)}
           >
             {say("print-servers.script.redirect")}
           </Button>
           <Button
             variant="default"
-            leftSection={<IconDownload size={18} aria-hidden />}
+            leftSection={<IconDownload aria-hidden />}
             onClick={saveOnClick("quoin-undo.ps1", undo)}
           >
             {say("print-servers.script.undo")}

@@ -1,7 +1,6 @@
 // The jobs that wait for a printer, or those that ended there.
 import { Stack } from "@mantine/core";
 import { useMemo } from "react";
-import { LoadError } from "../../shared/states.tsx";
 import { DataTable } from "../../shared/table.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Filters, jobEnds, useFilters } from "../jobs/filters.tsx";
@@ -34,7 +33,6 @@ export function PrinterJobs({ printer, which }: Props) {
     () => buildJobColumns(words, addressOf, columnKeys[which]),
     [words, addressOf, which],
   );
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
       {isEnded && (
@@ -46,6 +44,7 @@ export function PrinterJobs({ printer, which }: Props) {
         name={say(`printer.tab.${which}`)}
         columns={columns}
         rows={data?.jobs.filter(({ deleting }) => !deleting)}
+        error={error}
         total={data?.total}
         keyOf={({ id }) => id}
         empty={{

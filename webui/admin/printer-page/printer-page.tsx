@@ -83,11 +83,7 @@ function PrinterRecord({ printer }: { readonly printer: PrinterView }) {
         }
         subtitle={[kind, makeModel, !unit && site, comment].filter(Boolean).join(" · ")}
       >
-        <Button
-          variant="default"
-          leftSection={<IconTool size={16} aria-hidden />}
-          onClick={() => setRepairOpen(true)}
-        >
+        <Button variant="default" leftSection={<IconTool aria-hidden />} onClick={() => setRepairOpen(true)}>
           {say("repair.ask")}
         </Button>
         {may("jobs.change") && <Rerouting printer={name} hasStuckJobs={isStopped && waiting > 0} />}

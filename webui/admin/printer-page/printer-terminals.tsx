@@ -1,7 +1,6 @@
 // The terminals at which people release their documents for a printer, with their devices and screens.
-import { Anchor, SimpleGrid, Skeleton, Stack } from "@mantine/core";
+import { SimpleGrid, Skeleton, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import { EmptyState } from "../../shared/empty.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
 import { LoadError } from "../../shared/states.tsx";
@@ -14,6 +13,7 @@ import { TerminalScreens } from "../terminals/screens.tsx";
 import { TerminalDevices } from "../terminals/terminal-devices.tsx";
 import { TerminalForm } from "../terminals/terminal-form.tsx";
 import { UnlessShared } from "../parts/permissions.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function PrinterTerminals({ printer }: { readonly printer: string }) {
   const { say } = useWords();
@@ -53,9 +53,9 @@ export function PrinterTerminals({ printer }: { readonly printer: string }) {
         beside={printers.length > 1 && say("printer.terminal.shared", { n: printers.length - 1 })}
         aside={
           !terminal.shared && (
-            <Anchor component={Link} href={terminalUrl(name)} fz={13} fw={500}>
+            <PageLink href={terminalUrl(name)} fz={13} fw={500}>
               {say("printer.terminal.edit")}
-            </Anchor>
+            </PageLink>
           )
         }
       >

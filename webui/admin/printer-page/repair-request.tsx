@@ -4,7 +4,6 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { establishmentQuery } from "../../shared/establishment-mark.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -84,14 +83,14 @@ const describeFaults = (words: Words, { alerts = [] }: PrinterView): string =>
     })
     .join(", ");
 
-function listCounters({ say, count, language }: Words, reading: ReadingView): string[] {
+function listCounters({ say, count, calendarDay }: Words, reading: ReadingView): string[] {
   const counters = [
     [say(`printer.counter.${reading.unit ?? "impressions"}`), reading.total],
     [say("meter.black"), reading.black],
     [say("meter.color"), reading.color],
   ] as const;
   return [
-    say("repair.counters", { day: formatDay(language, Date.parse(reading.day), "UTC") }),
+    say("repair.counters", { day: calendarDay(reading.day) }),
     ...counters.flatMap(([label, value]) =>
       value === undefined ? [] : [say("repair.line", { label, value: count(value) })],
     ),

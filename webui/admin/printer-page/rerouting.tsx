@@ -36,7 +36,7 @@ export function Rerouting({
         <Button
           variant={n > 0 ? "filled" : "default"}
           maw="calc(100vw - 32px)"
-          leftSection={<IconArrowsExchange size={16} aria-hidden />}
+          leftSection={<IconArrowsExchange aria-hidden />}
           onClick={() => setOpened(plan)}
         >
           {n > 0 ? say("reroute.send", { n, printer: printerName(plan.to) }) : say("reroute.title")}
@@ -80,7 +80,7 @@ function ReroutingForm({ printer, proposed, targets }: FormProps) {
   const picked = plan ? pick(plan) : [];
   const total = picked.reduce((sum, { price = 0 }) => sum + price, 0);
   return (
-    <Stack inert={send.isPending} style={{ overflowWrap: "anywhere" }}>
+    <Stack inert={send.isPending} className="wraps">
       <LongSelect
         label={say("reroute.to")}
         data={targets.map((value) => ({ value, label: printerName(value) }))}
@@ -133,7 +133,7 @@ function ReroutingResult({ jobs, to }: { readonly jobs: readonly ReroutedJobView
   const { say, printerName } = useWords();
   const sent = jobs.filter(({ kept }) => !kept);
   return (
-    <Stack role="status" style={{ overflowWrap: "anywhere" }}>
+    <Stack role="status" className="wraps">
       <JobLines title={say("reroute.sent", { n: sent.length, printer: printerName(to) })} jobs={sent} />
       <KeptJobs jobs={jobs} />
     </Stack>

@@ -31,7 +31,6 @@ export function FactorInput({ first = 1000, free = false, change, ...rest }: Pro
       }
       leftSection="×"
       inputMode="decimal"
-      autoComplete="off"
     />
   );
 }

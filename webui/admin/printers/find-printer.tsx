@@ -72,7 +72,7 @@ export function PrinterSearch({ chosen, choose }: Props) {
         {!isSearching && (
           <Button
             variant="default"
-            leftSection={<IconSearch size={16} aria-hidden />}
+            leftSection={<IconSearch aria-hidden />}
             onClick={() => setSearching(true)}
           >
             {say("discovery.search")}

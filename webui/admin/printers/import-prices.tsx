@@ -1,6 +1,5 @@
 // Imports prices from a list, such as another product's export, with a preview of the columns and an undo.
 import { Button, Group, Stack, Table, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { PriceFieldName, PriceListPreview } from "../../../daemon/features/lists/routes/imports.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
@@ -13,7 +12,7 @@ import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { withRemovals } from "./price-facts.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { formatSizePrices } from "../../../daemon/words/size-prices.ts";
-import { pricesQuery } from "./queries.ts";
+import { usePrices } from "./queries.ts";
 
 const fields = [
   "name",
@@ -136,7 +135,7 @@ function restorePrice(listed: ListedPrice, previous: PriceView | undefined): Pro
 
 function useSetPrices(close: () => void) {
   const { say } = useWords();
-  const { data: existingPrices = [] } = useQuery(pricesQuery);
+  const existingPrices = usePrices();
   return useAction(
     async (prices: readonly ListedPrice[]) => {
       for (const price of prices) await setPrice(price);

@@ -1,12 +1,11 @@
 // Price profile fields for finishing (stapling, punching…) and special paper. An option appears once a
 // printer offers it or it has a price.
 import { Fieldset, Select, SimpleGrid, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { optionLabel, optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { collectOptions, isFinishKind } from "./print-options.ts";
 
 type Amounts = Readonly<Record<string, number>>;
@@ -19,7 +18,7 @@ interface Props {
 /** One price field for each kind of finishing. */
 export function FinishPrices({ prices, onChange }: Props) {
   const { say, language } = useWords();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const [initiallyPriced] = useState(Object.keys(prices));
   const kinds = [
     ...new Set([...[...collectOptions(printers).keys()].filter(isFinishKind), ...initiallyPriced]),
@@ -47,7 +46,7 @@ export function FinishPrices({ prices, onChange }: Props) {
  */
 export function PaperTypePrices({ prices, onChange }: Props) {
   const { say, language } = useWords();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const [visibleTypes, setVisibleTypes] = useState(Object.keys(prices));
   const remainingTypes = (collectOptions(printers).get("paperType") ?? []).filter(
     (type) => !visibleTypes.includes(type),

@@ -41,27 +41,20 @@ function SenderTable({ senders }: Pick<PlainPrintingView, "senders">) {
       mah={360}
       style={{ overflow: "auto" }}
     >
-      <Table style={{ whiteSpace: "nowrap" }}>
-        <Table.Thead>
-          <Table.Tr>
-            {columns.map((column) => (
-              <Table.Th key={column}>{say(`plain.${column}`)}</Table.Th>
-            ))}
-          </Table.Tr>
-        </Table.Thead>
-        <Table.Tbody>
-          {senders.map(({ user, address, protocol, queue, jobs, lastAt }) => (
-            <Table.Tr key={`${address} ${user?.login} ${protocol}`}>
-              <Table.Td>{user?.name || user?.login || say("plain.nobody")}</Table.Td>
-              <Table.Td>{address}</Table.Td>
-              <Table.Td>{protocol}</Table.Td>
-              <Table.Td>{queue}</Table.Td>
-              <Table.Td>{jobs}</Table.Td>
-              <Table.Td>{when(lastAt)}</Table.Td>
-            </Table.Tr>
-          ))}
-        </Table.Tbody>
-      </Table>
+      <Table
+        style={{ whiteSpace: "nowrap" }}
+        data={{
+          head: columns.map((column) => say(`plain.${column}`)),
+          body: senders.map(({ user, address, protocol, queue, jobs, lastAt }) => [
+            user?.name || user?.login || say("plain.nobody"),
+            address,
+            protocol,
+            queue,
+            jobs,
+            when(lastAt),
+          ]),
+        }}
+      />
     </Box>
   );
 }

@@ -4,11 +4,9 @@ import { ActionButton } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { FormFoot, TextField } from "../../shared/form.tsx";
 import { IconCalendarEvent } from "@tabler/icons-react";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useSearchParams } from "wouter";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
@@ -19,7 +17,7 @@ import { CopierPrices } from "../copiers/copier-prices.tsx";
 import { VersionedForm } from "../parts/conflict.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { NameInput } from "../parts/name-input.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { RemoveButton } from "../parts/remove.tsx";
 import { FactorInput } from "./factor-input.tsx";
 import { FinishPrices, PaperTypePrices } from "./option-prices.tsx";
@@ -116,7 +114,7 @@ function toPrices({
 
 export function PriceForm({ price, name: initialName = "", done }: Props) {
   const words = useWords();
-  const { say, language } = words;
+  const { say, language, labelled } = words;
   const form = useFields({ name: price?.name ?? initialName, from: "", ...toDraft(price) });
   const { name, from, ...draft } = form.values;
   const prices = toPrices(draft);
@@ -150,8 +148,7 @@ export function PriceForm({ price, name: initialName = "", done }: Props) {
           <CopierPrices prices={draft.copier} change={form.set("copier")} />
           <PriceGroups first={draft.groups} change={form.set("groups")} />
           <NumberInput
-            label={say("admin.price.vat")}
-            description={say("admin.price.vat.hint")}
+            {...labelled("admin.price.vat")}
             defaultValue={(draft.vat ?? 0) / 10}
             onChange={(typed) =>
               form.setValues({ vat: typeof typed === "number" ? Math.round(typed * 10) : undefined })
@@ -193,7 +190,7 @@ function BasePriceFields({
   });
   const field = useSearchParams()[0].get("field");
 
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const canFinish = first.finishing !== 0 || printers.some(({ finishes }) => finishes);
   return (
     <>
@@ -254,21 +251,13 @@ interface StartDateFieldProps extends SavedProps {
 
 /** Field for the date on which the prices take effect, and any change that is already scheduled. */
 function StartDateField({ price, from, change, done }: StartDateFieldProps) {
-  const { say, language } = useWords();
+  const { say, labelled, calendarDay } = useWords();
   const { next } = price;
   return (
     <>
-      <TextField
-        type="date"
-        label={say("admin.price.from")}
-        description={say("admin.price.from.hint")}
-        value={from}
-        change={change}
-      />
+      <TextField type="date" {...labelled("admin.price.from")} value={from} change={change} />
       {next && from !== "" && from !== next.day && (
-        <ErrorAlert>
-          {say("admin.price.from.instead", { day: formatDay(language, Date.parse(next.day), "UTC") })}
-        </ErrorAlert>
+        <ErrorAlert>{say("admin.price.from.instead", { day: calendarDay(next.day) })}</ErrorAlert>
       )}
       {next && <ScheduledChange price={price} next={next} done={done} />}
     </>
@@ -282,7 +271,7 @@ function ScheduledChange({
   done,
 }: SavedProps & { readonly next: NonNullable<PriceView["next"]> }) {
   const words = useWords();
-  const { say, language } = words;
+  const { say, calendarDay } = words;
   const save = useApiAction(
     "PUT /api/v1/prices/{price}",
     { params: { price: price.name }, body: { from: "never", version: price.version } },
@@ -294,9 +283,7 @@ function ScheduledChange({
   return (
     <Alert color="yellow" icon={<IconCalendarEvent aria-hidden />}>
       <Stack gap="xs" align="flex-start">
-        <Text fw={550}>
-          {say("admin.price.coming", { day: formatDay(language, Date.parse(next.day), "UTC") })}
-        </Text>
+        <Text fw={550}>{say("admin.price.coming", { day: calendarDay(next.day) })}</Text>
         <Facts facts={changes} />
         <ActionButton action={save} size="xs">
           {say("admin.price.coming.not")}

@@ -61,7 +61,7 @@ export function PriceGroups({ first, change }: Props) {
         <Button
           variant="default"
           size="xs"
-          leftSection={<IconPlus size={16} aria-hidden />}
+          leftSection={<IconPlus aria-hidden />}
           onClick={() =>
             form.setValues({
               rows: [

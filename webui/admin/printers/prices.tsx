@@ -1,18 +1,15 @@
 // Price profiles page. A change applies to every printer that uses the profile, but not to jobs already
 // printed.
-import { Anchor, Badge, Button, Group } from "@mantine/core";
+import { Badge, Group } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import { defaultPriceName, priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { AddButton } from "../../shared/buttons.tsx";
-import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, AsideButton, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, AsideButton, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions, UnlessShared } from "../parts/permissions.tsx";
 import { printersQuery } from "../parts/queries.ts";
@@ -21,6 +18,7 @@ import { formatFactor } from "./price-factors.ts";
 import { PriceForm } from "./price-form.tsx";
 import { pricesQuery } from "./queries.ts";
 import { VatRuleSection } from "./vat-rule.tsx";
+import { LinkButton, PageLink } from "../../shared/links.tsx";
 
 export function PricesPage() {
   const words = useWords();
@@ -32,21 +30,20 @@ export function PricesPage() {
   // Refetch before closing, so that a form opened right afterwards shows the saved values.
   const close = (): void => void refetch().then(aside.close);
   const selected = prices?.find(({ name }) => name === aside.open);
-  if (error && !prices) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.prices")} hint={say("admin.prices.hint")}>
+      <PageHead hint={say("admin.prices.hint")}>
         <AsideButton label={say("import.prices")} width={560}>
           {(done) => <PriceImport close={done} />}
         </AsideButton>
         <AddButton onClick={aside.add}>{say("admin.prices.add")}</AddButton>
       </PageHead>
       <DataTable
-        name={say("admin.page.prices")}
-        columns={buildColumns(words, printers ?? [], aside.addressOf)}
+        columns={buildColumns(words, printers ?? [])}
         rows={prices}
+        error={error}
         keyOf={({ name }) => name}
-        empty={{ title: say("admin.prices.none"), hint: say("admin.prices.none.hint") }}
+        empty="admin.prices.none"
       />
       <Allowed to="settings.change">
         <VatRuleSection />
@@ -73,18 +70,17 @@ export function PricesPage() {
 }
 
 function buildColumns(
-  { say, money, language, printerName }: Words,
+  { say, money, language, printerName, calendarDay }: Words,
   printers: readonly PrinterView[],
-  addressOf: AsideControls["addressOf"],
 ): Column<PriceView>[] {
   const amountColumn = (key: "mono" | "color", head: string): Column<PriceView> => ({
     key,
     head,
     text: (price) => money(price[key]),
     show: (price) => (
-      <Anchor component={Link} href={`${addressOf(price.name)}&field=${key}`} c="inherit">
+      <PageLink href={`${drawerUrl(price.name)}&field=${key}`} c="inherit">
         {money(price[key])}
-      </Anchor>
+      </PageLink>
     ),
     sort: (price) => price[key],
     cell: (price) => price[key] / 10_000,
@@ -105,12 +101,12 @@ function buildColumns(
       text: ({ name }) => priceTitle(language, name),
       show: ({ name, next }) => (
         <Group gap="xs">
-          <Anchor component={Link} href={addressOf(name)} fw={550}>
+          <PageLink href={drawerUrl(name)} fw={550}>
             {priceTitle(language, name)}
-          </Anchor>
+          </PageLink>
           {next && (
             <Badge variant="light" color="yellow" c="var(--mantine-color-text)" tt="none" fw={550}>
-              {say("admin.price.changes", { day: formatDay(language, Date.parse(next.day), "UTC") })}
+              {say("admin.price.changes", { day: calendarDay(next.day) })}
             </Badge>
           )}
         </Group>
@@ -135,9 +131,9 @@ function buildColumns(
       head: say("page.edit"),
       show: ({ name, shared }) =>
         !shared && (
-          <Button component={Link} href={addressOf(name)} variant="default" size="xs">
+          <LinkButton href={drawerUrl(name)} size="xs">
             {say("page.edit")}
-          </Button>
+          </LinkButton>
         ),
     },
   ];

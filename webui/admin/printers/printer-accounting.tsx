@@ -34,14 +34,13 @@ interface Props {
 }
 
 export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none" }, change }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const { code: _code, ...withoutCode } = fields;
   const storedPlaceholder = saved ? say("printer.accounting.kept") : undefined;
   return (
     <Stack gap="xs">
       <NativeSelectField
-        label={say("printer.accounting")}
-        description={say("printer.accounting.hint")}
+        {...labelled("printer.accounting")}
         data={[
           { value: "none", label: say("printer.accounting.none") },
           ...Object.entries(makers).map(([value, label]) => ({ value, label })),
@@ -58,7 +57,6 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
             value={fields.code ?? ""}
             change={(value) => change(value === "" ? withoutCode : { ...fields, code: value })}
             maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "accounting.code")}
-            autoComplete="new-password"
           />
           {makesWithAccounts.includes(fields.make) && (
             <TextField
@@ -67,12 +65,10 @@ export function PrinterAccounting({ saved, fields = { make: saved?.make ?? "none
               value={fields.account ?? ""}
               change={(account) => change({ ...fields, account })}
               maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "accounting.account")}
-              autoComplete="off"
             />
           )}
           <SwitchField
-            label={say("printer.accounting.payers")}
-            description={say("printer.accounting.payers.hint")}
+            {...labelled("printer.accounting.payers")}
             value={fields.payers ?? saved?.payers ?? false}
             change={(payers) => change({ ...fields, payers })}
           />

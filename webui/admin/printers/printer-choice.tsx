@@ -5,7 +5,7 @@ import { useState } from "react";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { toneOfPrinter } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { usePrinterStateLabel } from "./printer-words.ts";
 import { queuesQuery } from "./queries.ts";
 
@@ -25,7 +25,7 @@ export function usePrinterChoice(
   queue: string | undefined,
   preferred: readonly string[] = [],
 ): PrinterChoiceState {
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const { data: queues } = useQuery(queuesQuery);
   const [pickedName, choose] = useState<string | null>(null);
   const queuePrinterNames = queues?.find(({ name }) => name === queue)?.printers ?? [];

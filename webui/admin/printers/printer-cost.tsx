@@ -1,22 +1,20 @@
 // Cost tab of a printer: its price profile, that profile's prices, and any scheduled change.
-import { Anchor, Stack, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
+import { Stack, Text } from "@mantine/core";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { PriceView } from "../../../daemon/features/printers/routes/prices.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { formatFactor } from "./price-factors.ts";
-import { pricesQuery } from "./queries.ts";
+import { usePrices } from "./queries.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
-  const { say, language } = useWords();
-  const { data: prices = [] } = useQuery(pricesQuery);
+  const { say, language, labelled } = useWords();
+  const prices = usePrices();
   const { mutate, error, isPending } = useApiAction("PUT /api/v1/printers/{printer}", (price: string) => ({
     params: { printer: printer.name },
     body: { uri: printer.uri, price, version: printer.version, keepsDevice: true },
@@ -25,8 +23,7 @@ export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
   return (
     <Stack>
       <SelectField
-        label={say("admin.printer.price")}
-        description={say("admin.printer.price.hint")}
+        {...labelled("admin.printer.price")}
         value={printer.price}
         disabled={isPending}
         data={prices.map(({ name }) => ({ value: name, label: priceTitle(language, name) }))}
@@ -35,16 +32,16 @@ export function PrinterCost({ printer }: { readonly printer: PrinterView }) {
       <ProblemNotice error={error} />
       {price && <PriceSummary price={price} />}
       {!price?.shared && (
-        <Anchor component={Link} href={`/admin/prices?open=${encodeURIComponent(printer.price)}`}>
+        <PageLink href={`/admin/prices?open=${encodeURIComponent(printer.price)}`}>
           {say("printer.price.open")}
-        </Anchor>
+        </PageLink>
       )}
     </Stack>
   );
 }
 
 function PriceSummary({ price }: { readonly price: PriceView }) {
-  const { say, money, language } = useWords();
+  const { say, money, language, calendarDay } = useWords();
   const { mono, color, sizes, duplex = 1000, sheet = 0, next } = price;
   return (
     <>
@@ -59,11 +56,7 @@ function PriceSummary({ price }: { readonly price: PriceView }) {
           ...(sheet === 0 ? [] : [[say("admin.price.sheet"), money(sheet)] as const]),
         ]}
       />
-      {next && (
-        <Text size="sm">
-          {say("admin.price.changes", { day: formatDay(language, Date.parse(next.day), "UTC") })}
-        </Text>
-      )}
+      {next && <Text size="sm">{say("admin.price.changes", { day: calendarDay(next.day) })}</Text>}
     </>
   );
 }

@@ -1,7 +1,6 @@
 // A printer's counters: those of its last meter reading, or else the total that the box last saw.
 import { Anchor } from "@mantine/core";
 import type { ReadingView } from "../../../daemon/features/meters/routes.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useWords } from "../../shared/words.tsx";
 import { readingPdfUrl } from "../meters/queries.ts";
 import { Facts } from "../parts/facts.tsx";
@@ -18,13 +17,13 @@ interface Props {
 }
 
 export function PrinterCounters({ printer, reading, counter }: Props) {
-  const { say, count, language } = useWords();
+  const { say, count, calendarDay } = useWords();
   const download = reading && (
     <Anchor href={readingPdfUrl(printer, reading.day)} fz={13} fw={500}>
       {say("meter.download")}
     </Anchor>
   );
-  const day = reading && say("meter.read-on", { day: formatDay(language, Date.parse(reading.day), "UTC") });
+  const day = reading && say("meter.read-on", { day: calendarDay(reading.day) });
   return (
     <Section title={say("printer.counter")} beside={day} aside={download}>
       {reading ? (

@@ -25,7 +25,7 @@ import { type AccountingFields, PrinterAccounting } from "./printer-accounting.t
 import { findChangedUsageRules, HoursAndClearance, usageRulesOf } from "./printer-hours.tsx";
 import { SiteInput, useDefaultSite } from "./printer-site.tsx";
 import { PrinterSnmp } from "./printer-snmp.tsx";
-import { pricesQuery, queuesQuery } from "./queries.ts";
+import { queuesQuery, usePrices } from "./queries.ts";
 import { isSnmpEdited, type SnmpFields } from "./snmp-fields.ts";
 
 interface PrinterValues {
@@ -47,12 +47,11 @@ interface PrinterValues {
 }
 
 function PriceProfileSelect({ value, change }: Bound<string | null>) {
-  const { say, language } = useWords();
-  const { data: prices = [] } = useQuery(pricesQuery);
+  const { say, language, labelled } = useWords();
+  const prices = usePrices();
   return (
     <Select
-      label={say("admin.printer.price")}
-      description={say("admin.printer.price.hint")}
+      {...labelled("admin.printer.price")}
       placeholder={say("admin.price.default")}
       value={value}
       onChange={change}
@@ -63,7 +62,7 @@ function PriceProfileSelect({ value, change }: Bound<string | null>) {
 }
 
 export function PrinterForm({ done }: { readonly done: (name: string) => void }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const defaultSite = useDefaultSite();
   const form = useFields<PrinterValues>({
     naming: { name: "", title: "" },
@@ -117,10 +116,8 @@ export function PrinterForm({ done }: { readonly done: (name: string) => void })
       <AdvancedSection>
         <PriceProfileSelect value={price} change={form.set("price")} />
         <TextField
-          label={say("admin.printer.comment")}
-          description={say("admin.printer.comment.hint")}
+          {...labelled("admin.printer.comment")}
           maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "comment")}
-          autoComplete="off"
           {...form.bind("comment")}
         />
         <HoursAndClearance {...usage} change={form.set("usage")} />
@@ -190,11 +187,10 @@ function useQueueToJoin(chosen: string | null | undefined, setQueue: (queue: str
 const ownQueue = "";
 
 function QueueSelect({ pull, value, setQueue }: Omit<ReturnType<typeof useQueueToJoin>, "may">) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <Select
-      label={say("admin.printer.queue")}
-      description={say("admin.printer.queue.hint")}
+      {...labelled("admin.printer.queue")}
       value={value}
       onChange={setQueue}
       data={[
@@ -246,11 +242,10 @@ export function PrinterContactNotice({
 }
 
 export function UriField({ uri, change }: { readonly uri: string; readonly change: (uri: string) => void }) {
-  const { say } = useWords();
+  const { labelled } = useWords();
   return (
     <TextField
-      label={say("admin.printer.uri")}
-      description={say("admin.printer.uri.hint")}
+      {...labelled("admin.printer.uri")}
       placeholder="ipp://192.168.1.20/ipp/print"
       value={uri}
       change={change}

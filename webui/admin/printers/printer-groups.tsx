@@ -1,22 +1,21 @@
 // Field for the printer groups that a printer belongs to. Access rights can be set per group.
 import { TagsInput } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { maxItemsOf, maxLengthOf } from "../../shared/limits.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 
 export function PrinterGroups({
   printer: { name, uri, version, groups = [] },
 }: {
   readonly printer: PrinterView;
 }) {
-  const { say } = useWords();
+  const { labelled } = useWords();
   const mayChange = usePermissions()("printers.change");
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const { mutate, error, isPending } = useApiAction(
     "PUT /api/v1/printers/{printer}",
     (newGroups: string[]) => ({
@@ -28,8 +27,7 @@ export function PrinterGroups({
     <>
       <TagsInput
         mb="md"
-        label={say("right.printer.groups")}
-        description={say("right.printer.groups.hint")}
+        {...labelled("right.printer.groups")}
         value={groups}
         onChange={mutate}
         data={[...new Set(printers.flatMap((each) => each.groups ?? []))]}

@@ -49,7 +49,7 @@ export function HoursAndClearance({
   ...rules
 }: UsageRules & { readonly change: (rules: UsageRules) => void }) {
   const { hours } = rules;
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const [first] = hours;
   const updateHours = (part: Partial<UsageRules["hours"][number]>): void => {
     const next = { from: "07:00", to: "19:00", ...first, ...part };
@@ -71,16 +71,8 @@ export function HoursAndClearance({
         {renderTime(say("printer.open.to"), "to")}
       </Group>
       {first && <WeekdaysField value={first.days} change={(days) => updateHours({ days })} />}
-      <SwitchField
-        label={say("printer.pin-needed")}
-        description={say("printer.pin-needed.hint")}
-        {...bind("pinNeeded")}
-      />
-      <SwitchField
-        label={say("printer.cleared")}
-        description={say("printer.cleared.hint")}
-        {...bind("cleared")}
-      />
+      <SwitchField {...labelled("printer.pin-needed")} {...bind("pinNeeded")} />
+      <SwitchField {...labelled("printer.cleared")} {...bind("cleared")} />
     </Stack>
   );
 }

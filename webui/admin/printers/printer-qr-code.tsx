@@ -36,7 +36,7 @@ export function PrinterQrCode({ name }: { readonly name: string }) {
       </div>
       <Stack gap="xs" align="flex-start">
         <Text size="sm">{say("admin.printer.code.hint")}</Text>
-        <Button variant="default" leftSection={<IconDownload size={18} aria-hidden />} onClick={downloadSvg}>
+        <Button variant="default" leftSection={<IconDownload aria-hidden />} onClick={downloadSvg}>
           {say("admin.printer.code.take")}
         </Button>
       </Stack>

@@ -1,6 +1,5 @@
 // The drawing of a printer with what to do about each fault. A letter ties each step to its place in the drawing.
-import { Anchor, Text } from "@mantine/core";
-import { Link } from "wouter";
+import { Text } from "@mantine/core";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { trayName } from "../../../daemon/words/paper-levels.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -9,6 +8,7 @@ import { printerUrl } from "../parts/urls.ts";
 import { type DrawingMark, isTrayEmpty, PrinterDrawing } from "./printer-drawing.tsx";
 import classes from "./printer-page.module.css";
 import { describeStopReasons } from "./printer-state.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 interface Remedy extends DrawingMark {
   readonly detail: string;
@@ -73,14 +73,9 @@ export function PrinterRemedies({
             </Text>
             {cause === "offline" && (
               <Allowed to="printers.change">
-                <Anchor
-                  component={Link}
-                  href={`${printerUrl(printer.name)}?tab=settings&edit=uri`}
-                  fz={13}
-                  fw={500}
-                >
+                <PageLink href={`${printerUrl(printer.name)}?tab=settings&edit=uri`} fz={13} fw={500}>
                   {say("printer.change-address")}
-                </Anchor>
+                </PageLink>
               </Allowed>
             )}
           </div>

@@ -121,7 +121,7 @@ interface FormProps {
 }
 
 function SettingForm({ printer, setting, close }: FormProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields(initialValuesOf(printer));
   const { values } = form;
   const concernsConnection = setting === "uri" || setting === "snmp";
@@ -143,14 +143,7 @@ function SettingForm({ printer, setting, close }: FormProps) {
     uri: <AddressFields printer={printer} uri={values.uri} change={form.set("uri")} />,
     site: <UnitInput kind="site" {...form.bind("site")} />,
     place: <TextField label={say("devices.place")} {...form.bind("place")} />,
-    comment: (
-      <TextField
-        label={say("admin.printer.comment")}
-        description={say("admin.printer.comment.hint")}
-        autoComplete="off"
-        {...form.bind("comment")}
-      />
-    ),
+    comment: <TextField {...labelled("admin.printer.comment")} {...form.bind("comment")} />,
     usage: <HoursAndClearance {...values.usage} change={form.set("usage")} />,
     accounting: (
       <PrinterAccounting

@@ -1,7 +1,6 @@
 // Assigns printers to sites: the site field of the printer form, and the printer list on a site's page.
-import { Anchor, Group, Select, Text } from "@mantine/core";
+import { Group, Select, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -14,6 +13,7 @@ import { Section } from "../parts/section.tsx";
 import { UnitInput } from "../parts/unit-input.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { printerUrl } from "../parts/urls.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 function useSites(): readonly UnitView[] {
   const may = usePermissions();
@@ -50,9 +50,9 @@ export function SitePrinters({ unit }: { readonly unit: UnitView }) {
       {printers && sitePrinters.length === 0 && <Text>{say("site.printers.none")}</Text>}
       {sitePrinters.map(({ name, makeModel }) => (
         <Group key={name}>
-          <Anchor component={Link} href={printerUrl(name)} fw={550}>
+          <PageLink href={printerUrl(name)} fw={550}>
             {printerName(name)}
-          </Anchor>
+          </PageLink>
           {makeModel}
         </Group>
       ))}

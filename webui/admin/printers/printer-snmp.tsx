@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function PrinterSnmp({ known, typed, type }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   if (typed === undefined) {
     const { user = "", authentication = "sha256" } = known ?? {};
     return (
@@ -49,8 +49,7 @@ export function PrinterSnmp({ known, typed, type }: Props) {
     <Fieldset legend={say("admin.printer.snmp")}>
       <Stack gap="sm">
         <TextField
-          label={say("admin.printer.snmp.user")}
-          description={say("admin.printer.snmp.user.hint")}
+          {...labelled("admin.printer.snmp.user")}
           {...bind("user")}
           maxLength={maxLengthOf("PUT /api/v1/printers/{printer}", "snmp.user")}
           isVerbatim
@@ -62,8 +61,7 @@ export function PrinterSnmp({ known, typed, type }: Props) {
         />
         <PasswordField label={say("admin.printer.snmp.password")} {...bind("password")} {...secretProps} />
         <PasswordField
-          label={say("admin.printer.snmp.encryption")}
-          description={say("admin.printer.snmp.encryption.hint")}
+          {...labelled("admin.printer.snmp.encryption")}
           {...bind("encryption")}
           disabled={password === ""}
           {...secretProps}

@@ -1,8 +1,7 @@
 // Multi-select for the printers of a queue or of a terminal.
 import { MultiSelect } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useWords } from "../../shared/words.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { useIsInReach } from "../parts/permissions.tsx";
 
 interface Props {
@@ -14,7 +13,7 @@ interface Props {
 
 export function PrintersSelect({ hint, most, printers, change }: Props) {
   const { say, printerName } = useWords();
-  const { data: all = [] } = useQuery(printersQuery);
+  const all = usePrinters();
   const isInReach = useIsInReach();
   return (
     <MultiSelect

@@ -9,7 +9,7 @@ import type { PrinterView } from "../../../daemon/features/printers/routes/print
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
 import type { TerminalView } from "../../../daemon/features/terminals/routes/terminals.ts";
 import { AddButton } from "../../shared/buttons.tsx";
-import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { collatorOf } from "../../shared/table-view.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -49,21 +49,20 @@ export function PrintersPage() {
       <Redirect to={`${printerUrl(aside.open)}${tab ? `?${new URLSearchParams({ tab })}` : ""}`} replace />
     );
   }
-  if (error && !printers) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.printers")}>
+      <PageHead>
         <Allowed to="printers.change">
           <AddButton onClick={aside.add}>{say("admin.printers.add")}</AddButton>
         </Allowed>
       </PageHead>
       <DataTable
-        name={say("admin.page.printers")}
         columns={columns}
         rows={rows}
+        error={error}
         keyOf={({ name }) => name}
         isUrgent={({ alerts = [] }) => alerts.some(({ cause }) => cause !== "supply")}
-        empty={{ title: say("admin.printers.none"), hint: say("admin.printers.none.hint") }}
+        empty="admin.printers.none"
       />
       <Aside title={say("admin.printers.add")} opened={aside.adding} close={aside.close}>
         <PrinterForm done={(name) => navigate(printerUrl(name))} />

@@ -1,7 +1,10 @@
 // Queries about queues, prices and a printer's history.
 import { apiQuery } from "../../shared/queries.ts";
+import { useQuery } from "@tanstack/react-query";
 
 export const queuesQuery = apiQuery("GET /api/v1/queues", { select: ({ queues }) => queues });
 export const printerHistoryQuery = (printer: string) =>
   apiQuery("GET /api/v1/printers/{printer}/history", { params: { printer } });
 export const pricesQuery = apiQuery("GET /api/v1/prices", { select: ({ prices }) => prices });
+export const useQueues = () => useQuery(queuesQuery).data ?? [];
+export const usePrices = () => useQuery(pricesQuery).data ?? [];

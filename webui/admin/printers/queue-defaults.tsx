@@ -1,13 +1,12 @@
 // Fields for a queue's default print options: colour, sides, and any other options that its printers support.
 import { SimpleGrid, Text } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import type { QueueDefaultsView } from "../../../daemon/features/printers/routes/print-options.ts";
 import { optionValueLabel } from "../../../daemon/words/option-labels.ts";
 import { OptionSelect } from "../../shared/option-select.tsx";
 import { SelectField } from "../../shared/select-field.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { AdvancedSection } from "../parts/advanced.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { collectOptions, type OptionName, unsetValue } from "./print-options.ts";
 
 const sidesKeys = {
@@ -53,7 +52,7 @@ export function QueueDefaults(props: Props) {
 
 function DefaultsFields({ printers, defaults, onChange }: Props) {
   const { say } = useWords();
-  const { data: allPrinters = [] } = useQuery(printersQuery);
+  const allPrinters = usePrinters();
   const available = collectOptions(allPrinters.filter(({ name }) => printers.includes(name)));
   const { color, sides, options = {} } = defaults;
   // Keep showing a default that no printer supports any more, so that it can be removed.

@@ -59,7 +59,7 @@ interface Props extends Bound<DriverChoice> {
 }
 
 export function DriverFields({ value: { kind, driver }, change, printers }: Props) {
-  const { say, printerName } = useWords();
+  const { say, printerName, labelled } = useWords();
   const choose = (chosen: DriverChoice["kind"]): void =>
     change({
       kind: chosen,
@@ -96,8 +96,7 @@ export function DriverFields({ value: { kind, driver }, change, printers }: Prop
             change={(language) => edit({ language })}
           />
           <MultiSelect
-            label={say("admin.queue.driver.printers")}
-            description={say("admin.queue.driver.printers.hint")}
+            {...labelled("admin.queue.driver.printers")}
             data={printers.map((name) => ({ value: name, label: printerName(name) }))}
             value={driver.printers.filter((name) => printers.includes(name))}
             onChange={(chosen) => edit({ printers: chosen })}

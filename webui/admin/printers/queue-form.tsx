@@ -193,7 +193,7 @@ function compareQueues(
 }
 
 function QueueStateSwitches({ closed, paused }: Readonly<Record<"closed" | "paused", Bound<boolean>>>) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <>
       <SwitchField
@@ -202,8 +202,7 @@ function QueueStateSwitches({ closed, paused }: Readonly<Record<"closed" | "paus
         change={(isOn) => closed.change(!isOn)}
       />
       <SwitchField
-        label={say("admin.queue.prints")}
-        description={say("admin.queue.prints.hint")}
+        {...labelled("admin.queue.prints")}
         value={!paused.value}
         change={(isOn) => paused.change(!isOn)}
       />
@@ -216,15 +215,12 @@ function QueueStateSwitches({ closed, paused }: Readonly<Record<"closed" | "paus
  * released by hand. It applies to users who have no preference of their own.
  */
 function ReleaseModeSelect(props: Bound<QueueView["release"]>) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   return (
     <SelectField
       label={say("queue.release")}
       {...props}
-      data={(["manual", "automatic"] as const).map((value) => ({
-        value,
-        label: say(`queue.release.${value}`),
-      }))}
+      data={optionsOf("queue.release", ["manual", "automatic"])}
     />
   );
 }

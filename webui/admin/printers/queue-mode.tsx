@@ -9,7 +9,7 @@ import { queueModes } from "../parts/queue-modes.ts";
 import { putQueue } from "./queue-form.tsx";
 
 export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { version: _version, ...previous } = queue;
   const { mutate, error, isPending, variables } = useAction(
     (mode: QueueView["mode"]) => putQueue({ ...queue, mode }),
@@ -29,7 +29,7 @@ export function QueueModeSwitch({ queue }: { readonly queue: QueueView }) {
         aria-label={say("admin.queue.mode.of", { name: queue.name })}
         value={mode}
         disabled={isPending}
-        data={queueModes.map((value) => ({ value, label: say(`mode.${value}`) }))}
+        data={optionsOf("mode", queueModes)}
         onChange={(value) => mutate(queueModes.find((each) => each === value) ?? mode)}
       />
       <Hint mt={4}>

@@ -21,7 +21,7 @@ interface Props {
  * identification) is offered only if it is the current value.
  */
 export function SenderFields({ least, trusted }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const options: readonly IdentityNeeded[] = least.value === "none" ? ["none", ...choices] : choices;
   return (
     <>
@@ -34,8 +34,7 @@ export function SenderFields({ least, trusted }: Props) {
       />
       <Allowed to="queues.change">
         <TagsInput
-          label={say("queue.trusted")}
-          description={say("queue.trusted.hint")}
+          {...labelled("queue.trusted")}
           placeholder={trusted.value.length === 0 ? say("queue.trusted.add") : ""}
           value={trusted.value}
           onChange={trusted.change}

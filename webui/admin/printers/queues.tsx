@@ -12,7 +12,7 @@ import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, AsideButton, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, AsideButton, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, UnlessShared, usePermissions } from "../parts/permissions.tsx";
 import { PrintServers } from "../print-servers/print-servers.tsx";
@@ -25,16 +25,14 @@ import { describeSenders } from "./queue-senders.tsx";
 import { WindowsComputers } from "./windows-computers.tsx";
 
 export function QueuesPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data: queues, error } = useQuery(queuesQuery);
   const mayMakeDefault = usePermissions()("queues.change");
   const aside = useAside();
   const selected = queues?.find(({ name }) => name === aside.open);
-  if (error && !queues) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.queues")} hint={say("admin.queues.hint")}>
+      <PageHead hint={say("admin.queues.hint")}>
         <AsideButton label={say("deploy.title")}>
           {queues && <WindowsComputers queues={queues} />}
         </AsideButton>
@@ -49,11 +47,11 @@ export function QueuesPage() {
         <Overruns />
       </Allowed>
       <DataTable
-        name={say("admin.page.queues")}
-        columns={buildColumns(words, aside.addressOf)}
+        columns={buildColumns}
         rows={queues}
+        error={error}
         keyOf={({ name }) => name}
-        empty={{ title: say("admin.queues.none"), hint: say("admin.queues.none.hint") }}
+        empty="admin.queues.none"
       />
       <Stack mt="lg">
         <Allowed to="jobs.see">
@@ -105,7 +103,7 @@ function DnsZone() {
  * the queues.
  */
 function ZoneCheck() {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ domain: "" });
   const { domain } = form.values;
   const check = useApiAction("POST /api/v1/queues/zone/check", { body: { domain } }, { refetch: false });
@@ -114,8 +112,7 @@ function ZoneCheck() {
       <Group align="flex-end">
         <TextField
           flex={1}
-          label={say("admin.queues.zone.domain")}
-          description={say("admin.queues.zone.domain.hint")}
+          {...labelled("admin.queues.zone.domain")}
           {...form.bind("domain")}
           autoCapitalize="none"
           spellCheck={false}
@@ -134,7 +131,7 @@ function ZoneCheck() {
   );
 }
 
-function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Column<QueueView>[] {
+function buildColumns(words: Words): Column<QueueView>[] {
   const { say, printerName } = words;
   return [
     {
@@ -144,7 +141,7 @@ function buildColumns(words: Words, addressOf: AsideControls["addressOf"]): Colu
         isDefault ? `${title} (${say("admin.queue.default")})` : title,
       show: ({ name, title = name, default: isDefault, closed, paused }) => (
         <Group gap="xs">
-          <RowLink to={addressOf(name)}>{title}</RowLink>{" "}
+          <RowLink to={drawerUrl(name)}>{title}</RowLink>{" "}
           {isDefault && <Hint>{say("admin.queue.default")}</Hint>}
           {(closed || paused) && (
             <StatusBadge tone="waiting">

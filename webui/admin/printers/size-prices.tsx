@@ -44,7 +44,7 @@ export function SizePrices({
   readonly draft: SizeDraft;
   readonly change: (draft: SizeDraft) => void;
 }) {
-  const { say, language } = useWords();
+  const { say, language, labelled, optionsOf } = useWords();
   const { factors, by } = draft;
   const setFactor = (size: string, permille: number | undefined): void =>
     change({ ...draft, factors: { ...factors, [size]: permille } });
@@ -81,10 +81,9 @@ export function SizePrices({
           onChange={(size) => size !== null && setFactor(size, 1000)}
         />
         <Select
-          label={say("admin.price.large")}
-          description={say("admin.price.large.hint")}
+          {...labelled("admin.price.large")}
           value={by}
-          data={measures.map((value) => ({ value, label: say(`admin.price.large.${value}`) }))}
+          data={optionsOf("admin.price.large", measures)}
           onChange={(chosen) => change({ ...draft, by: measures.find((each) => each === chosen) ?? by })}
         />
         {by !== "none" && (

@@ -15,7 +15,7 @@ export function VatRuleSection() {
 }
 
 function RuleForm({ rule }: { readonly rule: Answer<"GET /api/v1/ledger/vat-rule"> }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ due: rule.due, percent: (rule.permille / 10) as number | string });
   const { due, percent } = form.values;
   const permille = Math.round(Number(percent) * 10);
@@ -27,12 +27,8 @@ function RuleForm({ rule }: { readonly rule: Answer<"GET /api/v1/ledger/vat-rule
       <Stack gap="sm">
         <Radio.Group aria-label={say("vat.due")} {...form.getInputProps("due")}>
           <Stack gap="xs">
-            <Radio value="print" label={say("vat.with-print")} description={say("vat.with-print.hint")} />
-            <Radio
-              value="payment"
-              label={say("vat.with-payment")}
-              description={say("vat.with-payment.hint")}
-            />
+            <Radio value="print" {...labelled("vat.with-print")} />
+            <Radio value="payment" {...labelled("vat.with-payment")} />
           </Stack>
         </Radio.Group>
         {due === "payment" && (

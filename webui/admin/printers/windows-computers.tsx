@@ -44,13 +44,7 @@ export function WindowsComputers({ queues }: { readonly queues: readonly QueueVi
 
 function ScriptLink({ href, label }: { readonly href: string; readonly label: string }) {
   return (
-    <Button
-      component="a"
-      href={href}
-      download
-      variant="default"
-      leftSection={<IconDownload size={18} aria-hidden />}
-    >
+    <Button component="a" href={href} download variant="default" leftSection={<IconDownload aria-hidden />}>
       {label}
     </Button>
   );

@@ -108,11 +108,7 @@ function ComplianceDocuments() {
 function ClearTextWarning({ clear: { rows, last = 0 } }: Pick<PrivacyView, "clear">) {
   const { say, language, count } = useWords();
   return (
-    <Alert
-      color="yellow"
-      title={say("privacy.clear", { n: count(rows) })}
-      styles={{ title: { color: "var(--mantine-color-text)" } }}
-    >
+    <Alert color="yellow" title={say("privacy.clear", { n: count(rows) })}>
       <List listStyleType="none">
         <List.Item>{say("privacy.clear.hint", { day: formatDay(language, last) })}</List.Item>
         <List.Item>{say("privacy.clear.way")}</List.Item>

@@ -99,7 +99,7 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
 }
 
 function AuditFilters({ list, onlyLimits }: ListProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { params, put, bind } = useAddressParams();
   const renderPerson = (name: "by" | "about") => (
     <PersonSelect
@@ -116,14 +116,14 @@ function AuditFilters({ list, onlyLimits }: ListProps) {
       {list === "changes" && !onlyLimits && (
         <NativeSelectField
           label={say("audit.thing")}
-          data={[all, ...things.map((value) => ({ value, label: say(`audit.thing.${value}`) }))]}
+          data={[all, ...optionsOf("audit.thing", things)]}
           {...bind("thing")}
         />
       )}
       {list === "sign-ins" && (
         <NativeSelectField
           label={say("audit.outcome")}
-          data={[all, ...outcomes.map((value) => ({ value, label: say(`audit.outcome.${value}`) }))]}
+          data={[all, ...optionsOf("audit.outcome", outcomes)]}
           {...bind("outcome")}
         />
       )}

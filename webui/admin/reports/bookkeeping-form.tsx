@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function BookkeepingForm({ settings: { presets, ...settings }, close }: Props) {
-  const { say, language } = useWords();
+  const { say, language, optionsOf } = useWords();
   const form = useFields({ ...settings, firstMonth: String(settings.firstMonth) });
   const { accounts, firstMonth, version } = form.values;
   const save = useApiAction(
@@ -47,10 +47,7 @@ export function BookkeepingForm({ settings: { presets, ...settings }, close }: P
         <SelectField label={say("audit.field.firstMonth")} data={months} {...form.bind("firstMonth")} />
         <SelectField
           label={say("audit.field.journalLanguage")}
-          data={(["fr", "en"] as const).map((value) => ({
-            value,
-            label: say(`bookkeeping.language.${value}`),
-          }))}
+          data={optionsOf("bookkeeping.language", ["fr", "en"])}
           {...form.bind("language")}
         />
         <TextField

@@ -8,7 +8,7 @@ import { ActionButton, DownloadLink } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { StatementLinks } from "../../shared/statement-links.tsx";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { AsideButton } from "../parts/drawer.tsx";
@@ -22,12 +22,11 @@ export function BudgetStatementsPage() {
   const [search, setSearch] = useSearchParams();
   const chosen = search.get("month");
   const { data, error } = useApi("GET /api/v1/budget-statements", { query: chosen ? { month: chosen } : {} });
-  if (error && !data) return <LoadError error={error} />;
   const { month, months = [], closable, silentBoxes = [] } = data ?? {};
   const empty = month === undefined ? "statement.none" : "statement.no-budget";
   return (
     <>
-      <PageHead title={say("admin.page.budget-statements")} hint={say("statement.hint")}>
+      <PageHead hint={say("statement.hint")}>
         <Allowed to="ledger.verify">
           {month !== undefined && <JournalLinks month={month} />}
           <AsideButton label={say("bookkeeping.export")}>
@@ -58,6 +57,7 @@ export function BudgetStatementsPage() {
         name={`${say("admin.page.budget-statements")} ${month ?? ""}`}
         columns={buildColumns}
         rows={data?.statements}
+        error={error}
         keyOf={({ number }) => number}
         empty={{ title: say(empty), hint: say(`${empty}.hint`) }}
         tools={

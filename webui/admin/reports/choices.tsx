@@ -31,7 +31,7 @@ interface Props {
 }
 
 export function ReportOptions({ name, query, put }: Props) {
-  const { say, printerName } = useWords();
+  const { say, printerName, optionsOf } = useWords();
   const formatFilterValue = (filter: (typeof filters)[number], value: string): string => {
     if (filter === "printer") return printerName(value);
     const cause = filter === "cause" && causes.find((each) => each === value);
@@ -49,7 +49,7 @@ export function ReportOptions({ name, query, put }: Props) {
           label={say("report.by")}
           value={query["by"] ?? "department"}
           change={(by) => put({ by })}
-          data={subjects.map((value) => ({ value, label: say(`report.column.${value}`) }))}
+          data={optionsOf("report.column", subjects)}
         />
       )}
       {name === "rarely-used" && (

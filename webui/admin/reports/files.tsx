@@ -31,7 +31,7 @@ export function ExportMenu({ name, query, isLong }: FileProps) {
           <Button
             variant="default"
             loading={generate.isPending}
-            leftSection={<IconDownload size={16} aria-hidden />}
+            leftSection={<IconDownload aria-hidden />}
             rightSection={<IconChevronDown size={16} aria-hidden />}
           >
             {say("report.export")}

@@ -41,7 +41,7 @@ export function ScheduledMailsPage() {
   const { data, error } = useApi("GET /api/v1/report-mails");
   return (
     <>
-      <PageHead title={say("admin.page.report-mails")} />
+      <PageHead />
       {error && <LoadError error={error} />}
       {data && (
         <Stack>
@@ -74,7 +74,7 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
   const to = [...mail.to.map(nameOf), ...(mail.heads ? [say("report.mail.heads")] : [])].join(", ");
   return (
     <Group justify="space-between" gap="xs">
-      <Text size="sm" style={{ overflowWrap: "anywhere" }}>
+      <Text size="sm" className="wraps">
         <b>{say(`report.${mail.report}`)}</b> · {say(`report.mail.span.${mail.span}`)} ·{" "}
         {say(`report.file.${mail.as}`)} · {to}
         {mail.printer !== undefined && ` · ${printerName(mail.printer)}`}
@@ -98,7 +98,7 @@ function MailLine({ mail }: { readonly mail: ReportMailView }) {
 }
 
 function MailForm() {
-  const { say, printerName } = useWords();
+  const { say, printerName, labelled, optionsOf } = useWords();
   const [search] = useSearchParams();
   const { names, recipientOf } = useRoleLabels();
   const report = mailedReports.find((name) => name === search.get("add")) ?? "costs";
@@ -133,25 +133,24 @@ function MailForm() {
       <SimpleGrid cols={{ base: 1, sm: 3 }}>
         <NativeSelectField
           label={say("report.choose")}
-          data={mailedReports.map((value) => ({ value, label: say(`report.${value}`) }))}
+          data={optionsOf("report", mailedReports)}
           {...form.bind("report")}
         />
         <NativeSelectField
           label={say("report.mail.span")}
           description={say("report.mail.hint")}
           inputWrapperOrder={["label", "input", "description"]}
-          data={spans.map((value) => ({ value, label: say(`report.mail.span.${value}`) }))}
+          data={optionsOf("report.mail.span", spans)}
           {...form.bind("span")}
         />
         <NativeSelectField
           label={say("report.mail.as")}
-          data={formats.map((value) => ({ value, label: say(`report.file.${value}`) }))}
+          data={optionsOf("report.file", formats)}
           {...form.bind("as")}
         />
       </SimpleGrid>
       <TagsInput
-        label={say("report.mail.to")}
-        description={say("report.mail.to.hint")}
+        {...labelled("report.mail.to")}
         data={names}
         // Open the list upwards, or it would cover the button.
         comboboxProps={{ position: "top" }}

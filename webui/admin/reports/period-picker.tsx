@@ -61,7 +61,7 @@ export function PeriodPicker({ period, preferred, put }: PeriodPickerProps) {
           <Button
             variant="default"
             onClick={toggle}
-            leftSection={<IconCalendar size={16} aria-hidden />}
+            leftSection={<IconCalendar aria-hidden />}
             rightSection={<IconChevronDown size={16} aria-hidden />}
           >
             {dates.formatRange(Date.parse(period.from), Date.parse(period.to))}

@@ -1,11 +1,10 @@
 // A tab of the reports: its costs or savings against last year, or one of its detailed reports. The report, the
 // period and the filters are in the URL.
-import { Box, Button, SegmentedControl, Skeleton, Text } from "@mantine/core";
+import { Box, SegmentedControl, Skeleton, Text } from "@mantine/core";
 import { IconMail } from "@tabler/icons-react";
-import { Link, useLocation, useSearchParams } from "wouter";
+import { useLocation, useSearchParams } from "wouter";
 import type { ReportView } from "../../../daemon/features/reports/routes/reports.ts";
 import { costColumnAt } from "../../../daemon/words/costs.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { NativeSelectField } from "../../shared/choices.tsx";
 import { EmptyState } from "../../shared/empty.tsx";
 import { useApi } from "../../shared/queries.ts";
@@ -31,6 +30,7 @@ import {
 } from "./report-address.ts";
 import { ReportTable } from "./report-table.tsx";
 import { Trend } from "./trend.tsx";
+import { LinkButton } from "../../shared/links.tsx";
 
 type Query = Readonly<Record<string, string>>;
 
@@ -79,7 +79,7 @@ interface ReportProps {
 }
 
 function Report({ tab, name, allowed }: ReportProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const [search, setSearch] = useSearchParams();
   const { period: preferred, unit } = Object.fromEntries(search);
   const filters = Object.fromEntries([...search].filter(([key]) => !pageParameters.has(key)));
@@ -126,7 +126,7 @@ function Report({ tab, name, allowed }: ReportProps) {
             aria-label={say("costs.unit")}
             value={measure}
             onChange={(value) => updateQuery({ unit: value })}
-            data={units.map((value) => ({ value, label: say(`costs.unit.${value}`) }))}
+            data={optionsOf("costs.unit", units)}
           />
         )}
       </div>
@@ -174,7 +174,7 @@ interface ReportActionsProps extends ReportProps {
 
 /** Controls beside the page's title: choose another report of the tab, export this one, or have it mailed. */
 function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const [search, setSearch] = useSearchParams();
   const isMailOn = useIsServiceOn()("mail");
   // The filters of one report may not fit another, so only the period is carried over.
@@ -187,7 +187,7 @@ function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) 
           aria-label={say("report.choose")}
           value={name}
           change={switchReport}
-          data={allowed.map((value) => ({ value, label: say(`report.${value}`) }))}
+          data={optionsOf("report", allowed)}
         />
       )}
       {data && (
@@ -195,13 +195,13 @@ function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) 
       )}
       {name !== "statement" && isMailOn && (
         <Allowed to="local.change">
-          <Button
-            component={Link}
+          <LinkButton
+            variant="filled"
             href={`${scheduledMailsUrl}?add=${name === "costs" && tab !== "departments" ? allowed[1] : name}`}
-            leftSection={<IconMail size={16} aria-hidden />}
+            leftSection={<IconMail aria-hidden />}
           >
             {say("report.mail.monthly")}
-          </Button>
+          </LinkButton>
         </Allowed>
       )}
     </div>
@@ -210,8 +210,8 @@ function ReportActions({ tab, name, allowed, query, data }: ReportActionsProps) 
 
 /** Heading that appears only when the page is printed: the site and the period. */
 function PrintHeading({ report: { title, site, from, to } }: { readonly report: ReportView }) {
-  const { say, language } = useWords();
-  const formatDate = (day: string): string => formatDay(language, Date.parse(day), "UTC");
+  const { say, calendarDay } = useWords();
+  const formatDate = (day: string): string => calendarDay(day);
   return (
     <Text className={classes.paper ?? ""} mb="md">
       {[title, site, say("report.period", { from: formatDate(from), to: formatDate(to) })]

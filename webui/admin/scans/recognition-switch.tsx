@@ -8,19 +8,14 @@ import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 
 export function RecognitionSwitch({ scanning }: { readonly scanning: ScanningView }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const { mutate, error } = useApiAction("PUT /api/v1/scanning", (searchable: boolean) => ({
     body: { searchable },
   }));
   return (
     <Stack gap="xs" mt="md">
       <Allowed to="settings.change">
-        <SwitchField
-          label={say("admin.scans.searchable")}
-          description={say("admin.scans.searchable.hint")}
-          value={scanning.searchable}
-          change={mutate}
-        />
+        <SwitchField {...labelled("admin.scans.searchable")} value={scanning.searchable} change={mutate} />
       </Allowed>
       {!scanning.canRecognize && <Text size="sm">{say("admin.scans.searchable.missing")}</Text>}
       <ProblemNotice error={error} />

@@ -57,7 +57,7 @@ function saveTargets(scanning: ScanningView, values: ReturnType<typeof toFormVal
 }
 
 export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields(toFormValues(scanning));
   const { folder, mailMegabytes } = form.values;
   const bindFolder = bindParts(folder, form.set("folder"));
@@ -75,17 +75,12 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
           {...bindFolder("path")}
         />
         {isHomePath(folder.path) && (
-          <TextField
-            label={say("admin.scans.servers")}
-            description={say("admin.scans.servers.hint")}
-            {...bindFolder("servers")}
-          />
+          <TextField {...labelled("admin.scans.servers")} {...bindFolder("servers")} />
         )}
-        <TextField label={say("admin.scans.user")} autoComplete="off" {...bindFolder("user")} />
+        <TextField label={say("admin.scans.user")} {...bindFolder("user")} />
         <PasswordField
           label={say("admin.scans.password")}
-          {...(scanning.folder?.password ? { description: say("admin.scans.password.kept") } : {})}
-          autoComplete="new-password"
+          description={scanning.folder?.password && say("admin.scans.password.kept")}
           {...bindFolder("password")}
         />
         <NumberInput
@@ -95,14 +90,9 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
           value={mailMegabytes}
           onChange={(value) => form.setValues({ mailMegabytes: Number(value) })}
         />
+        <TextField {...labelled("admin.scans.recipients")} {...form.bind("recipients")} />
         <TextField
-          label={say("admin.scans.recipients")}
-          description={say("admin.scans.recipients.hint")}
-          {...form.bind("recipients")}
-        />
-        <TextField
-          label={say("admin.scans.cloud-servers")}
-          description={say("admin.scans.cloud-servers.hint")}
+          {...labelled("admin.scans.cloud-servers")}
           placeholder="https://dav.example.org"
           {...form.bind("cloudServers")}
         />
@@ -114,14 +104,9 @@ export function ScanTargets({ scanning }: { readonly scanning: ScanningView }) {
 }
 
 function TargetSelect(props: Omit<NativeSelectProps, "value"> & Bound<Target>) {
-  const { say } = useWords();
+  const { optionsOf } = useWords();
   const targets = ["portal", "mail", "folder", "cloud"] as const;
-  return (
-    <NativeSelectField
-      data={targets.map((value) => ({ value, label: say(`admin.scans.to.${value}`) }))}
-      {...props}
-    />
-  );
+  return <NativeSelectField data={optionsOf("admin.scans.to", targets)} {...props} />;
 }
 
 function GroupTargetFields(field: Bound<[group: string, target: Target][]>) {

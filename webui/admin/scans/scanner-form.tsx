@@ -19,7 +19,7 @@ export function ScannerForm({
   readonly scanner?: ScannerView;
   readonly done: () => void;
 }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields<ScannerValues>({
     name: scanner?.name ?? "",
     address: scanner?.address ?? "",
@@ -44,11 +44,7 @@ export function ScannerForm({
     <Form action={save}>
       {!scanner && <NameInput {...form.bind("name")} hint={say("admin.scanner.name.hint")} />}
       <ConnectionFields form={form} hasPassword={Boolean(scanner?.ftp)} />
-      <CheckboxField
-        label={say("admin.scanner.ifax")}
-        description={say("admin.scanner.ifax.hint")}
-        {...form.bind("ifax")}
-      />
+      <CheckboxField {...labelled("admin.scanner.ifax")} {...form.bind("ifax")} />
       <FormFoot label={say(scanner ? "page.save" : "admin.scanner.add")} otherError={remove.error}>
         {scanner && (
           <ActionButton action={remove} c="var(--quoin-danger)">
@@ -72,42 +68,27 @@ interface ConnectionFieldsProps {
 
 /** Fields for the scanner's terminal and for each way in which its scans reach the box. */
 function ConnectionFields({ form, hasPassword }: ConnectionFieldsProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const { data: terminals = [] } = useQuery(terminalsQuery);
   return (
     <>
       <LongSelect
         isOptional
-        label={say("admin.scanner.terminal")}
-        description={say("admin.scanner.terminal.hint")}
+        {...labelled("admin.scanner.terminal")}
         data={[
           { value: "", label: say("admin.scanner.terminal.none") },
           ...terminals.map(({ name }) => ({ value: name, label: name })),
         ]}
         {...form.bind("terminal")}
       />
-      <TextField
-        label={say("admin.scanner.escl")}
-        description={say("admin.scanner.escl.hint")}
-        {...form.bind("escl")}
-      />
-      <TextField
-        label={say("admin.scanner.address")}
-        description={say("admin.scanner.address.hint")}
-        {...form.bind("address")}
-      />
+      <TextField {...labelled("admin.scanner.escl")} {...form.bind("escl")} />
+      <TextField {...labelled("admin.scanner.address")} {...form.bind("address")} />
       <PasswordField
         label={say("admin.scanner.password")}
         description={say(hasPassword ? "admin.scans.password.kept" : "admin.scanner.password.hint")}
-        autoComplete="new-password"
         {...form.bind("password")}
       />
-      <TextField
-        label={say("admin.scanner.mail")}
-        description={say("admin.scanner.mail.hint")}
-        type="email"
-        {...form.bind("mail")}
-      />
+      <TextField {...labelled("admin.scanner.mail")} type="email" {...form.bind("mail")} />
     </>
   );
 }

@@ -1,16 +1,15 @@
 // Scans page: the scanners, where scans are delivered, and the latest scans.
-import { Anchor, Button, Stack, Title } from "@mantine/core";
+import { Anchor, Stack, Title } from "@mantine/core";
 import { useMemo, useState } from "react";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
-import { formatBytes } from "../../../daemon/words/format.ts";
 import type { Answer } from "../../shared/api.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
 import { RecognitionNote } from "../../shared/recognition-note.tsx";
-import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
+import { Hint, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, AsideButton, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { AssignScanForm } from "./assign-scan.tsx";
@@ -22,27 +21,25 @@ import { SettingLink } from "../parts/setting-link.tsx";
 type Scan = Answer<"GET /api/v1/scans">["scans"][number];
 
 export function ScansPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/scanning");
   const aside = useAside();
-  const [isEditingTargets, setEditingTargets] = useState(false);
   const selected = data?.scanners.find(({ name }) => name === aside.open);
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.scans")} hint={say("admin.scans.hint")}>
+      <PageHead hint={say("admin.scans.hint")}>
         <Allowed to="settings.change">
-          <Button variant="default" onClick={() => setEditingTargets(true)}>
-            {say("admin.scans.to")}
-          </Button>
+          <AsideButton label={say("admin.scans.to")}>
+            {data && <ScanTargets key={data.version} scanning={data} />}
+          </AsideButton>
         </Allowed>
         <AddButton onClick={aside.add}>{say("admin.scanner.add")}</AddButton>
       </PageHead>
       <DataTable
         name={say("admin.scanners")}
-        columns={buildScannerColumns(words, aside.addressOf)}
+        columns={buildScannerColumns}
         rows={data?.scanners}
+        error={error}
         keyOf={({ name }) => name}
         empty={{ title: say("admin.scanners.none"), hint: null }}
       />
@@ -62,22 +59,16 @@ export function ScansPage() {
       <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close}>
         {selected && <ScannerForm key={selected.name} scanner={selected} done={aside.close} />}
       </Aside>
-      <Aside title={say("admin.scans.to")} opened={isEditingTargets} close={() => setEditingTargets(false)}>
-        {data && <ScanTargets key={data.version} scanning={data} />}
-      </Aside>
     </>
   );
 }
 
-const buildScannerColumns = (
-  { say }: Words,
-  addressOf: AsideControls["addressOf"],
-): Column<ScannerView>[] => [
+const buildScannerColumns = ({ say }: Words): Column<ScannerView>[] => [
   {
     key: "name",
     head: say("admin.scanner.name"),
     text: ({ name, title }) => title ?? name,
-    link: ({ name }) => addressOf(name),
+    link: ({ name }) => drawerUrl(name),
   },
   { key: "address", head: say("admin.scanner.address") },
   { key: "terminal", head: say("admin.scanner.terminal") },
@@ -127,7 +118,7 @@ function stateOf({ arrivedAt, nextAt, cut, login }: Scan): keyof typeof tones {
   return login === undefined ? "unclaimed" : "waiting";
 }
 
-const buildScanColumns = ({ say, when, language }: Words, assign?: (scan: Scan) => void): Column<Scan>[] => [
+const buildScanColumns = ({ say, when, fileSize }: Words, assign?: (scan: Scan) => void): Column<Scan>[] => [
   { key: "at", head: say("payments.at"), text: ({ at }) => when(at), sort: ({ at }) => at },
   { key: "scanner", head: say("admin.scans.scanner") },
   {
@@ -150,9 +141,7 @@ const buildScanColumns = ({ say, when, language }: Words, assign?: (scan: Scan) 
     key: "size",
     head: say("admin.scans.size"),
     text: ({ pages, bytes }) =>
-      pages === undefined
-        ? formatBytes(language, bytes)
-        : say("portal.scans.facts", { n: pages, size: formatBytes(language, bytes) }),
+      pages === undefined ? fileSize(bytes) : say("portal.scans.facts", { n: pages, size: fileSize(bytes) }),
     sort: ({ bytes }) => bytes,
   },
   {

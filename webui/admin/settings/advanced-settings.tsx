@@ -1,8 +1,8 @@
 // The tab "Advanced": the API, the log, the rare settings, and a search that leads to any setting.
-import { Anchor, SimpleGrid, Stack } from "@mantine/core";
+import { SimpleGrid, Stack } from "@mantine/core";
 import { IconCode, IconListDetails, IconSearch } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
-import { Link, Redirect } from "wouter";
+import { Redirect } from "wouter";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useAddressParams } from "../../shared/address.ts";
@@ -22,6 +22,7 @@ import { settingUrl } from "../parts/urls.ts";
 import { SettingDifferences } from "./setting-differences.tsx";
 import classes from "../parts/task-card.module.css";
 import { TaskCard, TaskLink } from "../parts/task-card.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 const rareGroups = settingGroupNames.filter((group) => settingGroups[group].at === advancedUrl);
 
@@ -35,7 +36,7 @@ export function AdvancedSettingsPage() {
   const labelOf = (name: string) => data?.settings.find((setting) => setting.name === name)?.label ?? [];
   return (
     <Stack>
-      <PageHead title={say("admin.page.advanced")}>
+      <PageHead>
         <TextField
           type="search"
           leftSection={<IconSearch size={16} aria-hidden />}
@@ -84,9 +85,9 @@ function Matches({ settings }: { readonly settings: readonly SettingView[] }) {
     return <EmptyState title={say("table.none")}>{say("table.none.hint")}</EmptyState>;
   return settings.map((setting) => (
     <div key={setting.name}>
-      <Anchor component={Link} href={settingUrl(setting.name)} fw={500}>
+      <PageLink href={settingUrl(setting.name)} fw={500}>
         {setting.label}
-      </Anchor>
+      </PageLink>
       <Hint>
         {setting.name} · {setting.what} {isFixedSetting(setting) && <FixedNote setting={setting} />}
       </Hint>

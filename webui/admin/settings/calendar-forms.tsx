@@ -100,8 +100,8 @@ export function PeriodsForm({ saved, close }: CalendarFormProps) {
 }
 
 export function HolidaysForm({ saved: { holidays }, close }: CalendarFormProps) {
-  const { say } = useWords();
-  const regions = holidayRegions.map((value) => ({ value, label: say(`calendar.holidays.${value}`) }));
+  const { say, optionsOf } = useWords();
+  const regions = optionsOf("calendar.holidays", holidayRegions);
   return (
     <FactForm initialValues={{ holidays }} save={saveCalendar} close={close}>
       {(form) => (

@@ -1,9 +1,8 @@
 // Console page on which a place describes itself. It arranges the cards of each subject.
-import { Anchor, Divider, Group, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
+import { Divider, Group, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { EstablishmentView } from "../../../daemon/features/settings/routes/establishment.ts";
 import { type PlaceKind, placeKinds } from "../../../daemon/words/place-kinds.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -26,14 +25,14 @@ import { LanguagesCard } from "./languages-card.tsx";
 import { WordButton, WordChoice } from "./word-choice.tsx";
 import { NetworksCard } from "./networks-card.tsx";
 import { PublicAddressCard } from "./public-address-card.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function EstablishmentPage() {
-  const { say } = useWords();
   const { data: saved, error } = useQuery({ ...establishmentQuery, refetchOnMount: "always" });
   if (!saved) return error ? <LoadError error={error} /> : <Skeleton h={320} />;
   return (
     <>
-      <PageHead title={say("admin.page.establishment")} />
+      <PageHead />
       <Identity saved={saved} />
       <Divider my="md" />
       <SimpleGrid cols={{ base: 1, lg: 2 }} spacing={48} verticalSpacing="md">
@@ -75,7 +74,7 @@ function Identity({ saved }: { readonly saved: EstablishmentView }) {
         <Text lh="26px">
           <Sentence text="place.summary" words={{ kind, people }} />
         </Text>
-        <AsideButton label={say("establishment.edit")} leftSection={<IconPencil size={16} aria-hidden />}>
+        <AsideButton label={say("establishment.edit")} leftSection={<IconPencil aria-hidden />}>
           {() => (
             <>
               <Hint mb="sm">{say("establishment.hint")}</Hint>
@@ -124,17 +123,13 @@ function SitesCard() {
     <Section
       title={say("admin.page.sites")}
       aside={
-        <Anchor component={Link} href={unitListUrl("site")}>
-          {say(isAlone ? "units.add.site" : "units.back.site")}
-        </Anchor>
+        <PageLink href={unitListUrl("site")}>{say(isAlone ? "units.add.site" : "units.back.site")}</PageLink>
       }
     >
       {isAlone && <Hint>{say("place.sites.none")}</Hint>}
       {sites?.slice(0, maxListedSites).map((site) => (
         <Group key={site.name} justify="space-between">
-          <Anchor component={Link} href={unitUrl("site", site.name)}>
-            {unitTitle(site)}
-          </Anchor>
+          <PageLink href={unitUrl("site", site.name)}>{unitTitle(site)}</PageLink>
           <Hint>{site.zone}</Hint>
         </Group>
       ))}

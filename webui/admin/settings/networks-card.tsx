@@ -140,7 +140,7 @@ interface FormProps {
 }
 
 function NetworkForm({ view, network, close }: FormProps) {
-  const { say } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   const [seen] = useState(view);
   const { named, here } = seen;
   const first: Network = network ?? { name: "", ranges: [], allows: "print", shared: false };
@@ -162,16 +162,12 @@ function NetworkForm({ view, network, close }: FormProps) {
         {...form.bind("ranges")}
       />
       <NativeSelectField
-        data={accesses.map((value) => ({ value, label: say(`networks.allows.${value}`) }))}
+        data={optionsOf("networks.allows", accesses)}
         label={say("networks.allows")}
         description={say(`networks.allows.${typed.allows}.hint`)}
         {...form.bind("allows")}
       />
-      <CheckboxField
-        label={say("networks.shared")}
-        description={say("networks.shared.hint")}
-        {...form.bind("shared")}
-      />
+      <CheckboxField {...labelled("networks.shared")} {...form.bind("shared")} />
       <FormFoot label={say("page.save")}>
         {index >= 0 && (
           <Button

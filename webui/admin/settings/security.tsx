@@ -1,6 +1,5 @@
 // The tab "Security": who holds a role, what is locked, what needs approval, and how long things are kept.
-import { Anchor, SimpleGrid, Spoiler, Stack } from "@mantine/core";
-import { Link } from "wouter";
+import { SimpleGrid, Spoiler, Stack } from "@mantine/core";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -12,12 +11,12 @@ import { Section } from "../parts/section.tsx";
 import { accountUrl } from "../parts/urls.ts";
 import { PrivacySections } from "../privacy/privacy.tsx";
 import { LocksSection } from "../sign-in/locks.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export function SecurityPage() {
-  const { say } = useWords();
   return (
     <SimpleGrid cols={{ base: 1, lg: 2 }} spacing={48} verticalSpacing="md">
-      <PageHead title={say("admin.page.security")} />
+      <PageHead />
       <Stack>
         <RoleHolders />
         <Allowed to="settings.change">
@@ -49,9 +48,9 @@ function RoleHolders() {
               .filter(({ roles }) => roles.includes(role))
               .map(({ login, name, scope }) => (
                 <div key={login}>
-                  <Anchor component={Link} href={accountUrl(login)} display="inline-block" py={2}>
+                  <PageLink href={accountUrl(login)} display="inline-block" py={2}>
                     {name || login}
-                  </Anchor>
+                  </PageLink>
                   {scope && <Hint>{[scope.sites ?? [], scope.departments ?? []].flat().join(", ")}</Hint>}
                 </div>
               ))}

@@ -1,7 +1,6 @@
 // Lists what wrong tries have locked, and the same for one user on their page.
-import { Anchor, Group, Stack, Text } from "@mantine/core";
+import { Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { Link } from "wouter";
 import type { LockView } from "../../../daemon/features/sign-in/routes/locks.ts";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -11,6 +10,7 @@ import { Hint, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
+import { accountUrl } from "../parts/urls.ts";
 
 const locksQuery = apiQuery("GET /api/v1/locks", { select: ({ locks }) => locks, refetchInterval: 15_000 });
 
@@ -39,14 +39,7 @@ const buildColumns = ({ say, moment }: Words): Column<LockView>[] => [
     key: "name",
     head: say("admin.name"),
     text: ({ name, person = name }) => person,
-    show: ({ name, person }) =>
-      person === undefined ? (
-        name
-      ) : (
-        <Anchor component={Link} href={`/admin/accounts/${encodeURIComponent(name)}`} fw={550}>
-          {person}
-        </Anchor>
-      ),
+    link: ({ name, person }) => person && accountUrl(name),
   },
   { key: "kind", head: say("locks.what"), text: ({ kind }) => say(`locks.kind.${kind}`) },
   { key: "until", head: say("locks.until"), text: ({ until }) => moment(until) },

@@ -36,14 +36,14 @@ export function AddressField({ form }: PartProps) {
 }
 
 export function SamlFields({ form, service }: PartProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { source } = form.values;
   return (
     <>
       <SegmentedControl
         aria-label={say("services.metadata.source")}
         {...form.getInputProps("source")}
-        data={metadataSources.map((value) => ({ value, label: say(`services.metadata.source.${value}`) }))}
+        data={optionsOf("services.metadata.source", metadataSources)}
       />
       {source === "file" ? (
         <PastedFields form={form} />
@@ -63,7 +63,7 @@ export function SamlFields({ form, service }: PartProps) {
 }
 
 function FederationFields({ form }: PartProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <>
       <TextareaField
@@ -73,27 +73,17 @@ function FederationFields({ form }: PartProps) {
         required
         {...longTextProps}
       />
-      <TextField
-        label={say("services.issuer")}
-        description={say("services.issuer.hint")}
-        {...form.bind("issuer")}
-        {...plainTextProps}
-      />
+      <TextField {...labelled("services.issuer")} {...form.bind("issuer")} {...plainTextProps} />
     </>
   );
 }
 
 /** Pasted metadata, or else the provider's addresses and certificate. */
 function PastedFields({ form }: PartProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <>
-      <TextareaField
-        label={say("services.metadata")}
-        description={say("services.metadata.hint")}
-        {...form.bind("metadata")}
-        {...longTextProps}
-      />
+      <TextareaField {...labelled("services.metadata")} {...form.bind("metadata")} {...longTextProps} />
       {form.values.metadata === "" && (
         <>
           <AddressField form={form} />

@@ -60,15 +60,11 @@ export function SignInServiceForm({ service, done, added }: Props) {
 
 /** Switches that say whether the service is offered, and whether it signs in people who have a role. */
 function AudienceSwitches({ form }: PartProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   return (
     <>
       <SwitchField label={say("services.offered")} {...form.bind("offered")} />
-      <SwitchField
-        label={say("services.operators")}
-        description={say("services.operators.hint")}
-        {...form.bind("forOperators")}
-      />
+      <SwitchField {...labelled("services.operators")} {...form.bind("forOperators")} />
     </>
   );
 }
@@ -77,7 +73,7 @@ function AudienceSwitches({ form }: PartProps) {
  * Field for the title that users see on the sign-in button. For a new service it also selects the protocol.
  */
 function ServiceNameFields({ form, service }: PartProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   if (service)
     return (
       <TitleInput
@@ -91,10 +87,7 @@ function ServiceNameFields({ form, service }: PartProps) {
       <SegmentedControl
         aria-label={say("services.kind")}
         {...form.getInputProps("kind")}
-        data={(["cas", "oidc", "saml"] as const).map((value) => ({
-          value,
-          label: say(`services.kind.${value}`),
-        }))}
+        data={optionsOf("services.kind", ["cas", "oidc", "saml"])}
       />
     </>
   );
@@ -111,7 +104,6 @@ function OidcClientFields({ form, service }: PartProps) {
         description={service?.secret && say("services.secret.kept")}
         {...form.bind("secret")}
         maxLength={maxLengthOf("PUT /api/v1/sign-in-services/{service}", "secret")}
-        autoComplete="new-password"
       />
     </>
   );
@@ -146,23 +138,15 @@ function RegistrationUrls({ service: { kind, register } }: { readonly service: S
  * Fields that decide how a person who signs in through the single sign-on service is matched to a Quoin user.
  */
 function UserMatchingFields({ form }: PartProps) {
-  const { say } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   return (
     <AdvancedSection>
       <SelectField
         label={say("services.finds")}
         {...form.bind("finds")}
-        data={(["login", "email"] as const).map((value) => ({
-          value,
-          label: say(`services.finds.${value}`),
-        }))}
+        data={optionsOf("services.finds", ["login", "email"])}
       />
-      <TextField
-        label={say("services.attribute")}
-        description={say("services.attribute.hint")}
-        {...form.bind("attribute")}
-        spellCheck={false}
-      />
+      <TextField {...labelled("services.attribute")} {...form.bind("attribute")} spellCheck={false} />
       <DomainFields form={form} />
       <SwitchField label={say("services.adds")} {...form.bind("addsPeople")} />
       {(["groups", "department"] as const).map((field) => (
@@ -176,8 +160,7 @@ function UserMatchingFields({ form }: PartProps) {
       ))}
       {form.values.kind === "saml" && form.values.signsRequests !== undefined && (
         <SwitchField
-          label={say("services.signs")}
-          description={say("services.signs.hint")}
+          {...labelled("services.signs")}
           {...form.bind("signsRequests")}
           value={form.values.signsRequests}
         />
@@ -188,7 +171,7 @@ function UserMatchingFields({ form }: PartProps) {
 
 /** Fields for the site's domain, and for who gets in from outside it. */
 function DomainFields({ form }: PartProps) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const isFenced = form.values.fenced ?? form.values.domain !== form.values.savedDomain;
   return (
     <>
@@ -203,8 +186,7 @@ function DomainFields({ form }: PartProps) {
       )}
       {form.values.domain !== "" && isFenced && (
         <TextField
-          label={say("services.other-domains")}
-          description={say("services.other-domains.hint")}
+          {...labelled("services.other-domains")}
           value={form.values.otherDomains}
           change={form.set("otherDomains")}
           spellCheck={false}

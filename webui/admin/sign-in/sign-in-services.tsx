@@ -4,11 +4,10 @@ import { useQuery } from "@tanstack/react-query";
 import type { SignInServiceView } from "../../../daemon/features/sign-in/routes/sign-in-services.ts";
 import { AddButton } from "../../shared/buttons.tsx";
 import { apiQuery } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
-import { Aside, type AsideControls, useAside } from "../parts/drawer.tsx";
+import { Aside, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { SignInServiceForm } from "./sign-in-service-form.tsx";
 import { TrialResult } from "./trial-result.tsx";
@@ -18,25 +17,23 @@ import { RecoveryCodeSection } from "./recovery-code.tsx";
 const servicesQuery = apiQuery("GET /api/v1/sign-in-services", { select: ({ services }) => services });
 
 export function SignInServicesPage() {
-  const words = useWords();
-  const { say } = words;
+  const { say } = useWords();
   const { data: services, error } = useQuery(servicesQuery);
   const aside = useAside();
   const selected = services?.find(({ name }) => name === aside.open);
-  if (error && !services) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.sign-in")} hint={say("services.hint")}>
+      <PageHead hint={say("services.hint")}>
         <AddButton onClick={aside.add}>{say("services.add")}</AddButton>
       </PageHead>
       <TrialResult services={services ?? []} />
       <Stack>
         <DataTable
-          name={say("admin.page.sign-in")}
-          columns={buildColumns(words, aside.addressOf)}
+          columns={buildColumns}
           rows={services}
+          error={error}
           keyOf={({ name }) => name}
-          empty={{ title: say("services.none"), hint: say("services.none.hint") }}
+          empty="services.none"
         />
         <RecoveryCodeSection />
         <SettingGroup group="sign-in" />
@@ -55,12 +52,12 @@ export function SignInServicesPage() {
   );
 }
 
-const buildColumns = ({ say }: Words, addressOf: AsideControls["addressOf"]): Column<SignInServiceView>[] => [
+const buildColumns = ({ say }: Words): Column<SignInServiceView>[] => [
   {
     key: "name",
     head: say("admin.name"),
     text: ({ name, title = name }) => title,
-    link: ({ name }) => addressOf(name),
+    link: ({ name }) => drawerUrl(name),
   },
   { key: "kind", head: say("services.kind"), text: ({ kind }) => say(`services.kind.${kind}`) },
   { key: "address", head: say("services.address") },

@@ -31,7 +31,7 @@ export function TrialResult({ services }: { readonly services: readonly SignInSe
   });
   return (
     <Card bg="var(--quoin-card)" shadow="sm" mb="md" component="section" aria-label={title}>
-      <Stack gap="sm" style={{ overflowWrap: "anywhere" }}>
+      <Stack gap="sm" className="wraps">
         <Text fw={650}>{title}</Text>
         {signOut && (
           <Alert role="status" color={signOut === "done" ? "teal" : "yellow"}>

@@ -162,7 +162,7 @@ export function CoinLineFields({ options, set }: OptionsProps) {
 }
 
 function HopperWiring({ value, change }: Bound<Hopper>) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { key = "auto", ...withoutKey } = value;
   return (
     <Group grow align="flex-end">
@@ -175,10 +175,7 @@ function HopperWiring({ value, change }: Bound<Hopper>) {
       />
       <NativeSelectField<typeof key>
         label={say("payment-device.hopper.key")}
-        data={(["auto", "serial", "cipher"] as const).map((each) => ({
-          value: each,
-          label: say(`payment-device.hopper.key.${each}`),
-        }))}
+        data={optionsOf("payment-device.hopper.key", ["auto", "serial", "cipher"])}
         value={key}
         change={(chosen) => change(chosen === "auto" ? withoutKey : { ...value, key: chosen })}
       />

@@ -63,7 +63,7 @@ function ProfileLearning({
   readonly device: DeviceAddress;
   readonly use: (profile: string) => void;
 }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ number: "" });
   const { number } = form.values;
   const reading = useApiAction("POST /api/v1/terminals/{terminal}/forms", {
@@ -74,12 +74,7 @@ function ProfileLearning({
   return (
     <Stack gap="sm">
       <Text size="sm">{say("admin.reader.learn.hint")}</Text>
-      <TextField
-        label={say("admin.reader.learn.number")}
-        description={say("admin.reader.learn.number.hint")}
-        {...form.bind("number")}
-        autoComplete="off"
-      />
+      <TextField {...labelled("admin.reader.learn.number")} {...form.bind("number")} />
       <Group>
         <ActionButton action={reading} variant={found?.forms.length ? "default" : "filled"}>
           {say("admin.reader.learn.start")}

@@ -85,7 +85,7 @@ const droppedTextKeyOf = (reason: SiteDevice["droppedAs"]) =>
     : "admin.terminal.device.dropped";
 
 function NetworkReaderForm({ terminal }: Props) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const [address, setAddress] = useState<string>();
   const add = useApiAction(
     "POST /api/v1/terminals/{terminal}/devices",
@@ -107,8 +107,7 @@ function NetworkReaderForm({ terminal }: Props) {
   return (
     <Form action={add} onSubmit={() => add.mutate(address)} gap="xs">
       <TextField
-        label={say("admin.reader.address")}
-        description={say("admin.reader.address.hint")}
+        {...labelled("admin.reader.address")}
         placeholder="10.0.0.9:4001"
         data-path="address"
         change={setAddress}

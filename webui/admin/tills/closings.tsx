@@ -2,7 +2,6 @@
 // offers a year's archive for download, which can be verified without Quoin.
 import { DownloadLink } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
 import { TillList, TillSelect } from "./tills.tsx";
 import { Box, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
@@ -26,11 +25,10 @@ export function ClosingsPage() {
     query: { closings: "true", limit: 1_000 },
     enabled: till !== undefined,
   });
-  if (error && !data) return <LoadError error={error} />;
   const year = new Date().getFullYear();
   return (
     <>
-      <PageHead title={say("admin.page.closings")} hint={say("till.closings.hint")}>
+      <PageHead hint={say("till.closings.hint")}>
         <Allowed to="ledger.verify">
           <DownloadLink href={`/api/v1/ledger/archive?year=${year}`}>
             {say("till.archive", { year: String(year) })}
@@ -38,11 +36,11 @@ export function ClosingsPage() {
         </Allowed>
       </PageHead>
       <DataTable
-        name={say("admin.page.closings")}
         columns={buildColumns}
         rows={tillList && tillList.tills.length === 0 ? [] : data?.lines}
+        error={error}
         keyOf={({ id }) => id}
-        empty={{ title: say("till.closings.none"), hint: say("till.closings.none.hint") }}
+        empty="till.closings.none"
         tools={<TillSelect tills={tillList?.tills ?? []} value={till} />}
       />
       {/* Cashiers must not see the expected amounts before they count. */}
@@ -88,7 +86,7 @@ export function LastClosings({ till }: { readonly till: string }) {
 }
 
 function buildColumns(words: Words): Column<TillLineView>[] {
-  const { say, count, language } = words;
+  const { say, language } = words;
   return [
     {
       key: "what",
@@ -102,13 +100,7 @@ function buildColumns(words: Words): Column<TillLineView>[] {
       text: (line) => (line.closing ? "" : nameActor(language, line)),
       cell: ({ closing, by }) => (closing ? "" : by),
     },
-    {
-      key: "receipts",
-      head: say("till.receipts.count"),
-      figures: true,
-      text: (line) => count(totalsOf(line).receipts),
-      sort: (line) => totalsOf(line).receipts,
-    },
+    { key: "receipts", head: say("till.receipts.count"), quantity: (line) => totalsOf(line).receipts },
     { key: "taken", head: say("till.taken"), amount: (line) => totalsOf(line).taken },
     { key: "back", head: say("till.back"), amount: (line) => totalsOf(line).back },
     { key: "difference", head: say("till.act.difference"), amount: (line) => line.difference ?? 0 },

@@ -47,7 +47,7 @@ export function DepositForm({ till, close }: Props) {
 
 /** Form for the amount counted in a till or a coin acceptor. It hides the expected sum until then. */
 export function CountForm({ till, close }: Props) {
-  const { say, money } = useWords();
+  const { say, money, labelled } = useWords();
   const texts = till.automatic ? "coins" : "till";
   const kinds = till.automatic ? (["cash"] as const) : paymentForms;
   const float = till.automatic ? 0 : (till.open?.float ?? 0);
@@ -85,12 +85,7 @@ export function CountForm({ till, close }: Props) {
           data-autofocus={i === 0 || undefined}
         />
       ))}
-      <MoneyInput
-        label={say(`${texts}.left`)}
-        description={say(`${texts}.left.hint`)}
-        first={float}
-        onAmount={form.set("left")}
-      />
+      <MoneyInput {...labelled(`${texts}.left`)} first={float} onAmount={form.set("left")} />
       {isConfirming && (
         <Alert color="yellow" role="alert">
           {say(difference > 0 ? "till.too-much" : "till.missing", { amount: money(Math.abs(difference)) })}

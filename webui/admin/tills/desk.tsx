@@ -111,7 +111,7 @@ function TillControls() {
       <AsideButton label={say("till.empty")}>
         {(close) => <DepositForm till={till} close={close} />}
       </AsideButton>
-      <AsideButton label={say("till.count")} leftSection={<IconCashRegister size={18} aria-hidden />}>
+      <AsideButton label={say("till.count")} leftSection={<IconCashRegister aria-hidden />}>
         {(close) => <CountForm till={till} close={close} />}
       </AsideButton>
     </>
@@ -119,7 +119,7 @@ function TillControls() {
 }
 
 function OpeningForm({ till }: { readonly till: TillView }) {
-  const { say, money } = useWords();
+  const { say, money, labelled } = useWords();
   const previousCash = till.held.cash;
   const form = useFields({
     float: previousCash as number | undefined,
@@ -144,8 +144,7 @@ function OpeningForm({ till }: { readonly till: TillView }) {
         <MoneyInput
           w={220}
           size="md"
-          label={say("till.float")}
-          description={say("till.float.hint")}
+          {...labelled("till.float")}
           first={till.held.cash}
           onAmount={form.set("float")}
           autoFocus

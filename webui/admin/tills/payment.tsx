@@ -150,12 +150,7 @@ function CustomerPanel({ till, person, back, done }: CustomerPanelProps) {
             </Text>
             <Hint>{say("till.credit", { amount: money(person.spendable) })}</Hint>
           </div>
-          <Button
-            variant="subtle"
-            px="xs"
-            leftSection={<IconArrowLeft size={18} aria-hidden />}
-            onClick={back}
-          >
+          <Button variant="subtle" px="xs" leftSection={<IconArrowLeft aria-hidden />} onClick={back}>
             {say("till.other")}
           </Button>
         </Group>
@@ -226,7 +221,7 @@ function VisitorBill({ bill }: { readonly bill: VisitBill }) {
 }
 
 function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
-  const { say, money } = useWords();
+  const { say, money, optionsOf } = useWords();
   const due = person.visit?.due || undefined;
   const form = useFields({ amount: due, paidBy: "cash" as PaymentForm });
   const { amount, paidBy } = form.values;
@@ -290,7 +285,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
         fullWidth
         aria-label={say("till.form")}
         {...form.getInputProps("paidBy")}
-        data={paymentForms.map((value) => ({ value, label: say(`till.form.${value}`) }))}
+        data={optionsOf("till.form", paymentForms)}
       />
       <ProblemNotice error={pay.failureCount > 0 && pay.isPending ? undefined : pay.error} />
       {pay.failureCount > 0 && pay.isPending && (

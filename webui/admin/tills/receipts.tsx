@@ -227,11 +227,7 @@ function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) 
         </Stack>
       </article>
       <Group>
-        <Button
-          leftSection={<IconPrinter size={18} aria-hidden />}
-          onClick={() => window.print()}
-          data-autofocus
-        >
+        <Button leftSection={<IconPrinter aria-hidden />} onClick={() => window.print()} data-autofocus>
           {say("till.print")}
         </Button>
       </Group>

@@ -95,7 +95,7 @@ const toTillName = (title: string): string =>
     .slice(0, maxLengthOf("PUT /api/v1/tills/{till}", "till"));
 
 function TillForm({ till, close }: { readonly till: TillView | undefined; readonly close: () => void }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({
     title: till?.title ?? "",
     cashLimit: till?.mostHeld,
@@ -120,17 +120,12 @@ function TillForm({ till, close }: { readonly till: TillView | undefined; readon
       />
       <SimpleGrid cols={{ base: 1, sm: 2 }} style={{ alignItems: "end" }}>
         <MoneyInput
-          label={say("till.most")}
-          description={say("till.most.hint")}
+          {...labelled("till.most")}
           onAmount={form.set("cashLimit")}
           first={till?.mostHeld || undefined}
         />
       </SimpleGrid>
-      <SwitchField
-        label={say("till.pays-out")}
-        description={say("till.pays-out.hint")}
-        {...form.bind("paysOut")}
-      />
+      <SwitchField {...labelled("till.pays-out")} {...form.bind("paysOut")} />
       <FormFoot label={say("page.save")} otherError={remove.error}>
         {till && !till.open && <ActionButton action={remove}>{say("till.remove")}</ActionButton>}
       </FormFoot>

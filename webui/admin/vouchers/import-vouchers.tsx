@@ -35,7 +35,7 @@ const toQuery = ({ columns, dates, creditAs }: ListChoices) => ({
 });
 
 export function VoucherImport() {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const [upload, setUpload] = useState<Upload>();
   const form = useFields({ creditAs: undefined as CreditOrigin | undefined });
   const { creditAs } = form.values;
@@ -75,7 +75,7 @@ export function VoucherImport() {
       {preview.columns.some(({ field }) => field === "ends") && (
         <SelectField
           label={say("import.voucher.dates")}
-          data={dateOrders.map((value) => ({ value, label: say(`import.voucher.dates.${value}`) }))}
+          data={optionsOf("import.voucher.dates", dateOrders)}
           value={choices.dates}
           change={(dates) => read.mutate({ ...choices, dates })}
         />

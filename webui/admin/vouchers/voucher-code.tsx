@@ -35,7 +35,6 @@ export function VoucherCodeForm({ person, done }: Props) {
         label={say("voucher.code")}
         placeholder="ABCD-EFGH-JKLM"
         {...form.bind("code")}
-        autoComplete="off"
         autoFocus
       />
       <FormFoot label={say("voucher.use")} size="lg" row={false} />

@@ -6,12 +6,11 @@ import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { maximumOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { IconDownload, IconUpload } from "@tabler/icons-react";
-import { useMemo } from "react";
 import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
@@ -30,30 +29,21 @@ export function VouchersPage() {
     params: { batch },
   }));
 
-  const columns = useMemo(
-    () => buildColumns(words, (batch) => cancelBatch.mutate(batch)),
-    [words, cancelBatch.mutate],
-  );
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.vouchers")} hint={say("voucher.hint")}>
-        <AsideButton
-          label={say("voucher.bring")}
-          leftSection={<IconUpload size={18} aria-hidden />}
-          width={560}
-        >
+      <PageHead hint={say("voucher.hint")}>
+        <AsideButton label={say("voucher.bring")} leftSection={<IconUpload aria-hidden />} width={560}>
           <VoucherImport />
         </AsideButton>
         <Button onClick={aside.add}>{say("voucher.add")}</Button>
       </PageHead>
       <ProblemNotice error={cancelBatch.error} />
       <DataTable
-        name={say("admin.page.vouchers")}
-        columns={columns}
+        columns={buildColumns(words, cancelBatch.mutate)}
         rows={data?.batches}
+        error={error}
         keyOf={({ id }) => id}
-        empty={{ title: say("voucher.none"), hint: say("voucher.none.hint") }}
+        empty="voucher.none"
       />
       <Aside title={say("voucher.add")} opened={aside.adding} close={aside.close}>
         <BatchForm />
@@ -69,13 +59,13 @@ function MadeBatch({ batch }: { readonly batch: VoucherBatchView }) {
       <Alert color="green" role="status">
         {say("voucher.made", { n: batch.count })}
       </Alert>
-      <SheetsLink batch={batch.id} leftSection={<IconDownload size={18} aria-hidden />} />
+      <SheetsLink batch={batch.id} leftSection={<IconDownload aria-hidden />} />
     </Stack>
   );
 }
 
 function BatchForm() {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({
     title: "",
     amount: undefined as number | undefined,
@@ -95,12 +85,7 @@ function BatchForm() {
   if (create.data) return <MadeBatch batch={create.data.batch} />;
   return (
     <Form action={create} isReady={title.trim() !== "" && (amount ?? 0) > 0 && creditAs !== undefined}>
-      <TextField
-        label={say("voucher.purpose")}
-        description={say("voucher.purpose.hint")}
-        {...form.bind("title")}
-        data-autofocus
-      />
+      <TextField {...labelled("voucher.purpose")} {...form.bind("title")} data-autofocus />
       <MoneyInput label={say("voucher.value")} onAmount={form.set("amount")} />
       <NumberInput
         label={say("voucher.count")}
@@ -150,9 +135,7 @@ function buildColumns(
     {
       key: "open",
       head: say("voucher.open"),
-      figures: true,
-      text: ({ open }) => money(open),
-      sort: ({ open }) => open,
+      amount: ({ open }) => open,
     },
     {
       key: "until",

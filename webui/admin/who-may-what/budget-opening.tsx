@@ -1,8 +1,8 @@
 // The two ways to a budget, anew or from a quota of money, and the section that offers them on the page of a
 // department or an activity.
-import { Anchor, Button, Group, Text } from "@mantine/core";
+import { Button, Group, Text } from "@mantine/core";
 import { useState } from "react";
-import { Link, useLocation } from "wouter";
+import { useLocation } from "wouter";
 import type {
   BudgetView,
   ConvertibleQuotaView,
@@ -19,6 +19,7 @@ import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { budgetUrl } from "../parts/urls.ts";
 import { isValidShare, proposedShare, ShareFields, type ShareValue } from "./share-fields.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 type Owner = Pick<BudgetView, "kind" | "name">;
 
@@ -97,9 +98,7 @@ export function UnitBudget({ kind, name }: Owner) {
     return (
       <Section title={say("budget.title")}>
         <BudgetBalance budget={budget} />
-        <Anchor component={Link} href={budgetUrl(budget.purse)}>
-          {say("budget.manage")}
-        </Anchor>
+        <PageLink href={budgetUrl(budget.purse)}>{say("budget.manage")}</PageLink>
       </Section>
     );
   return (

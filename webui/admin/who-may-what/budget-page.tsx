@@ -4,7 +4,6 @@ import { IconArrowBackUp, IconCoins, IconPrinter } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { useLocation, useParams } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
 import { BudgetMembers, BudgetSpenders, useBudgetUse } from "../../shared/budget-use.tsx";
@@ -65,12 +64,11 @@ export function BudgetPage() {
 const icons = { charge: IconPrinter, refund: IconArrowBackUp, allocation: IconCoins } as const;
 
 function BudgetBody({ budget }: Props) {
-  const { say, money, count, language } = useWords();
+  const { say, money, count, calendarDay } = useWords();
   const mayChange = usePermissions()("local.change");
   const { data: use, error } = useBudgetUse(budget, routes);
   const changes = useUnitChanges(budget);
   const { balance, reserved, refill } = budget;
-  const day = (date: string): string => formatDay(language, Date.parse(date), "UTC");
   const besideTerms = (panel: ReactNode) => (
     <RecordColumns side={<BudgetTerms budget={budget} />}>{panel}</RecordColumns>
   );
@@ -97,7 +95,7 @@ function BudgetBody({ budget }: Props) {
         </Figure>
         {use && (
           <Figure
-            name={say("budget.spenders", { day: day(use.since) })}
+            name={say("budget.spenders", { day: calendarDay(use.since) })}
             value={money(use.spenders.reduce((sum, { amount }) => sum + amount, 0))}
           />
         )}
@@ -109,7 +107,7 @@ function BudgetBody({ budget }: Props) {
         )}
         {refill?.next !== undefined && (
           <Figure name={say("budget.refill")} value={money(refill.amount)}>
-            {say("budget.refill.next", { day: day(refill.next) })}
+            {say("budget.refill.next", { day: calendarDay(refill.next) })}
           </Figure>
         )}
       </Figures>

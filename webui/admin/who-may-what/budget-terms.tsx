@@ -182,7 +182,7 @@ function RefillFields({
   readonly values: RefillValues;
   readonly change: (values: RefillValues) => void;
 }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { way, amount, ceiling } = values;
   const bind = bindParts(values, change);
   return (
@@ -190,14 +190,14 @@ function RefillFields({
       <NativeSelectField
         label={say("budget.refill")}
         {...bind("way")}
-        data={ways.map((value) => ({ value, label: say(`budget.refill.${value}`) }))}
+        data={optionsOf("budget.refill", ways)}
       />
       {way !== "never" && (
         <>
           <NativeSelectField
             label={say("budget.refill.span")}
             {...bind("span")}
-            data={quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) }))}
+            data={optionsOf("budget.each", quotaSpans)}
           />
           <MoneyInput
             label={say("budget.refill.amount")}

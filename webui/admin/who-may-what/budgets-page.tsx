@@ -1,8 +1,8 @@
 // The console's list of budgets. It also offers to convert quotas of money into budgets.
-import { Button, Select, Stack } from "@mantine/core";
+import { Select, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { Link, Redirect } from "wouter";
+import { Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
 import { formatShare } from "../../../daemon/words/costs.ts";
 import { formatMonth } from "../../../daemon/words/format.ts";
@@ -23,6 +23,7 @@ import { saveUnit, unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { budgetUrl } from "../parts/urls.ts";
 import { ConvertOffer, OpenBudgetButton } from "./budget-opening.tsx";
 import { useSession } from "../../shared/session.tsx";
+import { LinkButton } from "../../shared/links.tsx";
 
 /** The page of each department or activity has its own offer too. */
 const maxOffers = 20;
@@ -36,11 +37,9 @@ export function BudgetsPage() {
   if (aside.open !== undefined) return <Redirect to={budgetUrl(aside.open)} replace />;
   return (
     <>
-      <PageHead title={say("admin.page.budgets")} hint={say("budget.page.hint")}>
+      <PageHead hint={say("budget.page.hint")}>
         <Allowed to="ledger.see">
-          <Button component={Link} href="/admin/closed-months" variant="default">
-            {say("admin.page.budget-statements")}
-          </Button>
+          <LinkButton href="/admin/closed-months">{say("admin.page.budget-statements")}</LinkButton>
         </Allowed>
         <Allowed to="local.change">
           {scope?.departments.length !== 0 && <AddButton onClick={aside.add}>{say("budget.open")}</AddButton>}
@@ -102,7 +101,7 @@ export function BudgetTable({ budgets, isBrief }: TableProps) {
         (a, b) => Number(isAtRisk(b)) - Number(isAtRisk(a)) || shareSpent(b) - shareSpent(a),
       )}
       keyOf={({ purse }) => purse}
-      empty={{ title: say("budget.none"), hint: say("budget.none.hint") }}
+      empty="budget.none"
     />
   );
 }

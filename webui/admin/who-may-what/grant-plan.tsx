@@ -1,7 +1,6 @@
 // Section of a group's page for the free credit that each member receives periodically.
 import { Button, Group, Skeleton, Text } from "@mantine/core";
 import type { GrantPlanView } from "../../../daemon/features/credit/routes/grants.ts";
-import { formatDay } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { SwitchField } from "../../shared/choices.tsx";
@@ -45,7 +44,7 @@ interface PlanFormProps {
 }
 
 function PlanForm({ group, plan, close }: PlanFormProps) {
-  const { say, language } = useWords();
+  const { say, optionsOf, calendarDay } = useWords();
   const form = useFields({ amount: plan?.amount, span: plan?.span ?? "month", adds: plan?.adds ?? false });
   const { amount, span, adds } = form.values;
   const params = { group };
@@ -68,14 +67,12 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
         <SelectField
           w={160}
           label={say("grant.span")}
-          data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+          data={optionsOf("quota.span", quotaSpans)}
           {...form.bind("span")}
         />
       </Group>
       <SwitchField label={say("grant.adds")} {...form.bind("adds")} />
-      {plan && (
-        <Text size="sm">{say("grant.next", { day: formatDay(language, Date.parse(plan.next), "UTC") })}</Text>
-      )}
+      {plan && <Text size="sm">{say("grant.next", { day: calendarDay(plan.next) })}</Text>}
       <FormFoot label={say("grant.set")} variant="default" otherError={remove.error}>
         <Button variant="subtle" onClick={close}>
           {say("page.cancel")}

@@ -47,7 +47,7 @@ const toFieldName = (title: string): string =>
     .slice(0, 32);
 
 function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] }) {
-  const { say } = useWords();
+  const { say, labelled } = useWords();
   const form = useFields({ fields: [...before] });
   const { fields } = form.values;
   /**
@@ -86,8 +86,7 @@ function JobFieldsForm({ before }: { readonly before: readonly JobFieldView[] })
               disabled={!isNew(i)}
             />
             <TagsInput
-              label={say("field.choices")}
-              description={say("field.choices.hint")}
+              {...labelled("field.choices")}
               value={field.choices ?? []}
               onChange={(choices) => {
                 const { choices: _former, ...rest } = field;

@@ -1,12 +1,12 @@
 // Lists the print rules that can apply at one printer, in order, each with an on/off switch.
-import { Anchor, Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
-import { Link } from "wouter";
+import { Group, Skeleton, Stack, Switch, Text } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
 import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { describeRule, type Rule } from "./rule-words.ts";
 import { usePermissions } from "../parts/permissions.tsx";
 import { useRuleWords } from "./use-rule-words.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 export function PrinterRules({ printer }: { readonly printer: string }) {
   const words = useRuleWords();
@@ -33,14 +33,9 @@ export function PrinterRules({ printer }: { readonly printer: string }) {
         const sentence = describeRule(words, rule);
         return (
           <Group key={rule.id} justify="space-between" wrap="nowrap">
-            <Anchor
-              component={Link}
-              href={`/admin/rules?open=${encodeURIComponent(rule.id)}`}
-              c="inherit"
-              style={{ overflowWrap: "anywhere" }}
-            >
+            <PageLink href={`/admin/rules?open=${encodeURIComponent(rule.id)}`} c="inherit" className="wraps">
               {rule.title ?? sentence}
-            </Anchor>
+            </PageLink>
             <Switch
               aria-label={say("rule.on", { name: rule.title ?? sentence })}
               checked={!rule.off}
@@ -50,9 +45,7 @@ export function PrinterRules({ printer }: { readonly printer: string }) {
         );
       })}
       <ProblemNotice error={error} />
-      <Anchor component={Link} href="/admin/rules?add=1">
-        {say("rule.add")}
-      </Anchor>
+      <PageLink href="/admin/rules?add=1">{say("rule.add")}</PageLink>
     </Stack>
   );
 }

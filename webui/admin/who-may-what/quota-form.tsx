@@ -31,7 +31,7 @@ interface FormProps {
 }
 
 export function QuotaForm({ owner, part, offers, isDeferred }: FormProps) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const quota = useAsOpened(owner.quota);
   const shows = (each: QuotaPart): boolean => part === undefined || part === each;
   const form = useFields({
@@ -80,7 +80,7 @@ export function QuotaForm({ owner, part, offers, isDeferred }: FormProps) {
         <NativeSelectField
           label={say("quota.span")}
           {...form.bind("span")}
-          data={quotaSpans.map((value) => ({ value, label: say(`quota.span.${value}`) }))}
+          data={optionsOf("quota.span", quotaSpans)}
         />
       )}
       {shows("offer") && (

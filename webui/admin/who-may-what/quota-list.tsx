@@ -1,7 +1,6 @@
 // Lists all quotas. Each leads to the page of its owner, where it is set.
 import type { QuotaView } from "../../../daemon/features/who-may-what/routes/quotas.ts";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable, RowLink } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -12,14 +11,13 @@ import { describeLimits } from "../../../daemon/words/print-terms.ts";
 export function QuotasPage() {
   const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/quotas");
-  if (error && !data) return <LoadError error={error} />;
   return (
     <>
-      <PageHead title={say("admin.page.quotas")} hint={say("may.quotas.hint")} />
+      <PageHead hint={say("may.quotas.hint")} />
       <DataTable
-        name={say("admin.page.quotas")}
         columns={buildColumns}
         rows={data?.quotas}
+        error={error}
         keyOf={({ kind, name }) => `${kind} ${name}`}
         empty={{ title: say("quota.none"), hint: say("may.quotas.none") }}
       />

@@ -11,7 +11,7 @@ import { foldForSearch } from "../../../daemon/words/index.ts";
 import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { GroupInput } from "../parts/unit-input.tsx";
 import { unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
 import { markOf, RightLegend, RightMark } from "./right-mark.tsx";
@@ -32,7 +32,7 @@ import { usePermissions } from "../parts/permissions.tsx";
  */
 export function RightsPage() {
   const { say } = useWords();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const [selected, setSelected] = useState<string | null>(null);
   const printerGroups = [...new Set(printers.flatMap(({ groups = [] }) => groups))].sort((a, b) =>
     a.localeCompare(b),
@@ -45,7 +45,7 @@ export function RightsPage() {
         : { printer: selected };
   return (
     <>
-      <PageHead title={say("admin.page.rights")} hint={say("right.hint")}>
+      <PageHead hint={say("right.hint")}>
         <Select
           aria-label={say("right.printer")}
           placeholder={say("right.printer.all")}
@@ -89,7 +89,7 @@ const groupPrefix = "/";
 export function RightsTable(scope: PrinterSelection) {
   const { say } = useWords();
   const { data, error } = useApi("GET /api/v1/rights", { query: { printer: scope.printer ?? "" } });
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   const { data: groups } = useQuery(unitsQuery("group"));
   const [filter, setFilter] = useState("");
   const functions = useGivableFunctions();

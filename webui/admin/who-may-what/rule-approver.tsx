@@ -11,14 +11,13 @@ export type Approver = Extract<Rule["action"], { do: "approve" }>["approver"];
 const kinds = ["class-head", "department-head", "person", "group"] as const;
 
 export function ApproverFields({ value: approver, change }: Bound<Approver>) {
-  const { say } = useWords();
+  const { say, labelled, optionsOf } = useWords();
   return (
     <>
       <SelectField
-        label={say("rule.approver")}
-        description={say("rule.approver.hint")}
+        {...labelled("rule.approver")}
         value={approver.kind}
-        data={kinds.map((kind) => ({ value: kind, label: say(`rule.approver.${kind}`) }))}
+        data={optionsOf("rule.approver", kinds)}
         change={(kind) => change(kind === "person" || kind === "group" ? { kind, name: "" } : { kind })}
       />
       {approver.kind === "person" && (

@@ -1,13 +1,12 @@
 // Fields for a print rule's conditions: who prints, what, where and when. A job must match all that are
 // filled in.
 import { MultiSelect, Select, SimpleGrid, TagsInput } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { type Bound, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useWords } from "../../shared/words.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { UnitsInput } from "../parts/unit-input.tsx";
 import { type Rule, ruleFormats, ruleSources } from "./rule-words.ts";
 import { bindParts } from "../../shared/fields.ts";
@@ -20,8 +19,8 @@ const labels = ["confidential", "none"] as const;
 type Conditions = Rule["when"];
 
 export function RuleConditions({ value: when, change }: Bound<Conditions>) {
-  const { say, printerName } = useWords();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const { say, printerName, labelled, optionsOf } = useWords();
+  const printers = usePrinters();
   const bind = bindParts(when, (changed) => change(omitUndefined(changed)));
   const bindList = (name: "groups" | "departments" | "printers" | "sources") => ({
     value: [...(when[name] ?? [])],
@@ -31,7 +30,7 @@ export function RuleConditions({ value: when, change }: Bound<Conditions>) {
     ...omitUndefined({ first: when[name] }),
     onAmount: bind(name).change,
   });
-  const sources = ruleSources.map((value) => ({ value, label: say(`report.source.${value}`) }));
+  const sources = optionsOf("report.source", ruleSources);
   const named = printers.map(({ name }) => ({ value: name, label: printerName(name) }));
   const groups = bindList("groups");
   return (
@@ -59,8 +58,7 @@ export function RuleConditions({ value: when, change }: Bound<Conditions>) {
         {...bind("twoSided")}
       />
       <TextField
-        label={say("rule.title-like")}
-        description={say("rule.title-like.hint")}
+        {...labelled("rule.title-like")}
         value={when.title ?? ""}
         change={(text) => bind("title").change(text || undefined)}
         maxLength={maxLengthOf("PUT /api/v1/rules", "rules.when.title") - "**".length}

@@ -3,14 +3,13 @@ import { NumberInput, Select, Text } from "@mantine/core";
 import { CheckboxField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { type Bound, Form, FormFoot, TextField } from "../../shared/form.tsx";
-import { useQuery } from "@tanstack/react-query";
 import { newIdempotencyKey } from "../../shared/api.ts";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { type Approver, ApproverFields } from "./rule-approver.tsx";
 import { RuleConditions } from "./rule-conditions.tsx";
 import { RuleTrial } from "./rule-trial.tsx";
@@ -42,7 +41,7 @@ interface Props {
 
 export function RuleForm({ rule, isSaving, error, save }: Props) {
   const words = useRuleWords();
-  const { say } = words;
+  const { say, optionsOf } = words;
   const form = useFields({
     title: rule?.title ?? "",
     when: (rule?.when ?? {}) as Rule["when"],
@@ -76,7 +75,7 @@ export function RuleForm({ rule, isSaving, error, save }: Props) {
       <SelectField
         label={say("rule.then")}
         value={kind}
-        data={actions.map((each) => ({ value: each, label: say(`rule.do.${each}`) }))}
+        data={optionsOf("rule.do", actions)}
         change={(kind) => form.setValues({ kind, value: "" })}
       />
       <ActionValueInput act={kind} {...form.bind("value")} />
@@ -134,7 +133,7 @@ function buildAction(
 
 function ActionValueInput({ act, value, change }: Bound<string> & { readonly act: ActionKind }) {
   const { say } = useWords();
-  const { data: printers = [] } = useQuery(printersQuery);
+  const printers = usePrinters();
   if (act === "suggest" || act === "redirect")
     return (
       <Select

@@ -30,7 +30,7 @@ export function RuleTrial({ rule }: { readonly rule: Rule }) {
       {data && data.jobs.length > 0 && (
         <List size="sm">
           {data.jobs.slice(0, maxShown).map((job) => (
-            <List.Item key={job.number} style={{ overflowWrap: "anywhere" }}>
+            <List.Item key={job.number} className="wraps">
               {job.title} ({[job.userName ?? job.login, when(job.at)].filter(Boolean).join(", ")})
             </List.Item>
           ))}

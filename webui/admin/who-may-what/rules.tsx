@@ -1,9 +1,8 @@
 // Print rules page: lists the rules as sentences, which can be enabled, disabled and reordered, and restores
 // earlier versions.
-import { ActionIcon, Anchor, Button, Card, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { ActionIcon, Button, Card, Group, Skeleton, Stack, Text } from "@mantine/core";
 import { IconArrowDown, IconArrowUp, IconTrash } from "@tabler/icons-react";
 import { useState } from "react";
-import { Link } from "wouter";
 import type { RulesView } from "../../../daemon/features/who-may-what/routes/rules.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useApiAction } from "../../shared/actions.ts";
@@ -21,6 +20,7 @@ import { describeRule, describeRuleAction, type Rule } from "./rule-words.ts";
 import { Allowed, usePermissions } from "../parts/permissions.tsx";
 import { nameActor } from "../../../daemon/words/actors.ts";
 import { useRuleWords } from "./use-rule-words.ts";
+import { PageLink } from "../../shared/links.tsx";
 
 /** A search field appears above this number of rules. */
 const searchThreshold = 20;
@@ -56,7 +56,7 @@ export function RulesPage() {
     );
   return (
     <>
-      <PageHead title={say("admin.page.rules")} hint={say(seesAll ? "rule.hint" : "rule.hint.own")}>
+      <PageHead hint={say(seesAll ? "rule.hint" : "rule.hint.own")}>
         <AddButton onClick={aside.add}>{say("rule.add")}</AddButton>
       </PageHead>
       {!data && <Skeleton h={160} />}
@@ -140,10 +140,10 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
     <Card bg="var(--quoin-card)" shadow="sm" p="sm">
       <Group justify="space-between" gap="xs" align="flex-start">
         <div style={{ minWidth: 0, flex: "1 1 240px", color: off ? "var(--quoin-dimmed)" : undefined }}>
-          <Anchor component={Link} href={href} c="inherit" fw={550}>
+          <PageLink href={href} c="inherit" fw={550}>
             {name}
-          </Anchor>
-          <Hint style={{ overflowWrap: "anywhere" }}>{describeRule(words, rule)}</Hint>
+          </PageLink>
+          <Hint className="wraps">{describeRule(words, rule)}</Hint>
         </div>
         <Group gap={4} wrap="nowrap">
           <SwitchField

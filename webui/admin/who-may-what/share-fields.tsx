@@ -25,7 +25,7 @@ interface Props {
 
 export function ShareFields({ value: share, change, pagePrice }: Props) {
   const words = useWords();
-  const { say } = words;
+  const { say, optionsOf } = words;
   const isValid = isValidShare(share);
   return (
     <Stack gap="xs">
@@ -50,7 +50,7 @@ export function ShareFields({ value: share, change, pagePrice }: Props) {
           />
           <NativeSelectField
             label={say("budget.share.span")}
-            data={quotaSpans.map((value) => ({ value, label: say(`budget.each.${value}`) }))}
+            data={optionsOf("budget.each", quotaSpans)}
             {...bindParts(share, change)("span")}
           />
         </SimpleGrid>

@@ -1,13 +1,13 @@
 // Lists the printer functions that a user is allowed or forbidden to use, each with the user group from which
 // that setting comes.
-import { Anchor, Group, Skeleton, Text } from "@mantine/core";
-import { Link } from "wouter";
+import { Group, Skeleton, Text } from "@mantine/core";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
 import { markOf, RightMark } from "./right-mark.tsx";
+import { PageLink } from "../../shared/links.tsx";
 
 export const useRights = (login: string) =>
   useApi("GET /api/v1/users/{login}/rights", { params: { login } }).data;
@@ -32,9 +32,9 @@ export function RightsSentence({ user: { login, name } }: { readonly user: UserV
   return (
     <>
       {say(`person.may.${what}`, { name, where, color })}{" "}
-      <Anchor component={Link} href="?tab=limits" size="sm">
+      <PageLink href="?tab=limits" size="sm">
         {say("person.may.why")}
-      </Anchor>
+      </PageLink>
     </>
   );
 }
@@ -65,9 +65,9 @@ export function UserRights({ login }: { readonly login: string }) {
           </Group>
         ))}
       <Allowed to="prices.change">
-        <Anchor component={Link} href="/admin/rights" size="sm">
+        <PageLink href="/admin/rights" size="sm">
           {say("admin.page.rights")}
-        </Anchor>
+        </PageLink>
       </Allowed>
     </Section>
   );

@@ -41,7 +41,7 @@ export function ApiPage() {
     document && findCallsBySubject(document, filter, (call) => `${call.summary} ${describeAudience(call)}`);
   return (
     <>
-      <PageHead title={say("admin.page.api")} hint={say("api.hint")}>
+      <PageHead hint={say("api.hint")}>
         <Anchor href={openApiUrl} target="_blank">
           {say("api.raw")}
         </Anchor>
