@@ -44,6 +44,16 @@ test("the console says who is not asked which activity pays, and one click has t
   await offer.waitFor({ state: "detached" });
   assert.equal((await call("GET users/ben")).asksActivity, true);
   assert.equal((await call("GET users/cy")).asksActivity, undefined);
+
+  // The offer also stands wherever a second activity is given: to one person, to many, and by a list.
+  await call("PATCH users/cy", { activities: ["choir", "chess"] });
+  for (const path of ["accounts", "activities/chess?tab=members", "sources", "accounts/cy?tab=settings"]) {
+    await page.goto(new URL(`/admin/${path}`, box.ready.http).href);
+    await page.getByRole("button", { name: say("fr", "activity.ask") }).waitFor();
+  }
+  await page.getByRole("button", { name: say("fr", "activity.ask") }).click();
+  await page.getByText(say("fr", "activity.asked", { n: 1 })).waitFor();
+  assert.equal((await call("GET users/cy")).asksActivity, true);
 });
 
 test("the home page answers the question of each of the reader's roles", { skip, timeout }, async (t) => {

@@ -15,6 +15,7 @@ import { createContext, type ReactNode, type RefAttributes, useContext } from "r
 import type { Action } from "./actions.ts";
 import { routeTable } from "./route-table.ts";
 import { ProblemNotice } from "./states.tsx";
+import { useWords } from "./words.tsx";
 
 export type FormAction = Pick<Action, "isPending" | "error" | "route">;
 
@@ -64,17 +65,25 @@ interface FootProps extends ButtonProps {
   readonly label: ReactNode;
   /** Another error to show in the same place, such as that of a second button. */
   readonly otherError?: unknown;
+  /** Adds the button that leaves the form without saving. */
+  readonly cancel?: () => void;
   /** The layout of the row of buttons, which a drawer keeps in sight. With `false` there is no row. */
   readonly row?: GroupProps | false;
 }
 
 /** The action's error, then the form's button. Its children are further buttons. */
-export function FormFoot({ label, otherError, row, children, ...button }: FootProps) {
+export function FormFoot({ label, otherError, cancel, row, children, ...button }: FootProps) {
+  const { say } = useWords();
   const { action, problem } = useContext(FormContext);
   const buttons = (
     <>
       <SubmitButton {...button}>{label}</SubmitButton>
       {children}
+      {cancel && (
+        <Button variant="subtle" color="gray" size={button.size ?? "sm"} onClick={cancel}>
+          {say("page.cancel")}
+        </Button>
+      )}
     </>
   );
   return (

@@ -106,6 +106,11 @@ export function Pending({ error, height = 120 }: { readonly error: unknown; read
   return error ? <ProblemNotice error={error} /> : <Skeleton h={height} />;
 }
 
+/** Stands for a whole page or record in the same way, and tries again while the box is unreachable. */
+export function PendingPage({ error, height = 320 }: Parameters<typeof Pending>[0]) {
+  return error ? <LoadError error={error} /> : <Skeleton h={height} />;
+}
+
 /** Red alert for a problem that blocks the user and is too long for a status badge. */
 export function ErrorAlert(props: AlertProps) {
   return <Alert color="red" icon={<IconAlertTriangle aria-hidden />} role="note" {...props} />;

@@ -1,10 +1,10 @@
 // Page of the boxes in the cluster: a status summary, the list, and the actions on the whole cluster.
-import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { IconList } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import type { ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { AddButton } from "../../shared/buttons.tsx";
-import { LoadError } from "../../shared/states.tsx";
+import { PendingPage } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -33,7 +33,6 @@ export function BoxesPage() {
     return (
       <Redirect to={recordUrlOf(open, cluster) + (selection.act ? `?act=${selection.act}` : "")} replace />
     );
-  if (error && !cluster) return <LoadError error={error} />;
   const mayAddBox = cluster && mayManageBoxes(cluster);
   return (
     <>
@@ -57,7 +56,7 @@ export function BoxesPage() {
         {cluster ? (
           !(isWaiting && cluster.role === "alone") && <ClusterOverview cluster={cluster} />
         ) : (
-          <Skeleton h={320} />
+          <PendingPage error={error} />
         )}
       </Stack>
       {cluster && <BoxPanel cluster={cluster} restarts={follow} />}

@@ -1,6 +1,6 @@
 // List of boxes: this one first, then by name; removed ones only on request.
 import { Text } from "@mantine/core";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
 import { SwitchField } from "../../shared/choices.tsx";
 import { Hint, StatusBadge } from "../../shared/states.tsx";
@@ -15,12 +15,10 @@ export function BoxList({ cluster }: { readonly cluster: ClusterView }) {
   const words = useWords();
   const { say } = words;
   const [showRemoved, setShowRemoved] = useState(false);
-  const columns = useMemo(() => buildColumns(words, cluster), [words, cluster]);
   const removedCount = cluster.boxes.filter((box) => !box.here && !isMember(box)).length;
   return (
     <DataTable
-      name={say("admin.page.boxes")}
-      columns={columns}
+      columns={buildColumns(words, cluster)}
       rows={cluster.boxes.filter((box) => showRemoved || box.here || isMember(box))}
       keyOf={({ id }) => id}
       empty="boxes.none"

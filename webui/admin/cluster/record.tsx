@@ -1,5 +1,5 @@
 // Page of one box: its state, its figures, its timeline, and the actions on it.
-import { Button, Menu, Skeleton, Stack } from "@mantine/core";
+import { Button, Menu, Stack } from "@mantine/core";
 import {
   IconArrowDown,
   IconArrowUp,
@@ -10,7 +10,7 @@ import {
   IconWallet,
 } from "@tabler/icons-react";
 import type { ClusterBoxView, ClusterView } from "../../../daemon/features/cluster/routes.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { PendingPage, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { formatBoxVersion, formatLag, formatLastSeen, formatStorageUse, formatUndrained } from "./list.tsx";
@@ -55,8 +55,11 @@ interface Props {
 /** Redirects a URL that names no box to the page of the box that the browser is connected to. */
 export function ThisBoxRedirect() {
   const { data: status, error } = useQuery(statusQuery);
-  if (error && !status) return <LoadError error={error} />;
-  return status ? <Redirect to={boxUrl(status.name) + location.hash} replace /> : <Skeleton h={320} />;
+  return status ? (
+    <Redirect to={boxUrl(status.name) + location.hash} replace />
+  ) : (
+    <PendingPage error={error} />
+  );
 }
 
 export function BoxPage() {
@@ -68,9 +71,7 @@ export function BoxPage() {
   const { notice, follow } = useRestartNotice(cluster);
   // Remember the box's id, because the URL still holds the old name after the box is renamed on this page.
   const lastFound = useRef<{ name: string; id: string }>(undefined);
-  if (own.error && !own.data) return <LoadError error={own.error} />;
-  if (error && !cluster) return <LoadError error={error} />;
-  if (!own.data || (seesCluster && !cluster)) return <Skeleton h={320} />;
+  if (!own.data || (seesCluster && !cluster)) return <PendingPage error={own.error ?? error} />;
   // A replaced box has its successor's name, so members come first.
   const all = cluster?.boxes ?? [];
   const known = [{ id: own.data.box, name: own.data.name }, ...all.filter(isMember), ...all];

@@ -1,8 +1,8 @@
 // A copier's state, trials, counters and form. It is a tab of its printer's record, or else a drawer.
-import { Box, Skeleton } from "@mantine/core";
+import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { SiteCopier } from "../../../daemon/features/terminals/routes/site-devices.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { PendingPage, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
@@ -26,7 +26,7 @@ export function CopierRecord(props: { readonly copier: SiteCopier; readonly done
   const { tone, label } = describeCopier(useWords(), props.copier);
   const { data, error } = useQuery(copiersQuery);
   const copier = data?.copiers.find(({ name }) => name === props.copier.name);
-  if (!copier) return error ? <LoadError error={error} /> : <Skeleton h={320} />;
+  if (!copier) return <PendingPage error={error} />;
   return (
     <Box maw={640}>
       <Box mb="md">

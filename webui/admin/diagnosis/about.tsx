@@ -1,7 +1,7 @@
 // Page "About": the running version and its packages.
 import { Button, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import type { AboutView, PackageView } from "../../../daemon/features/diagnosis/routes/about.ts";
 import { formatDuration } from "../../../daemon/words/format.ts";
 import { useApi } from "../../shared/queries.ts";
@@ -80,18 +80,15 @@ function Packages() {
     enabled: isRequested,
     staleTime: Number.POSITIVE_INFINITY,
   });
-  const columns = useMemo(
-    (): Column<PackageView>[] => [
-      { key: "package", head: say("about.package"), text: ({ name }) => name },
-      { key: "version", head: say("about.package.version") },
-      {
-        key: "license",
-        head: say("about.license"),
-        text: ({ license }) => license || say("about.package.unsaid"),
-      },
-    ],
-    [say],
-  );
+  const columns: Column<PackageView>[] = [
+    { key: "package", head: say("about.package"), text: ({ name }) => name },
+    { key: "version", head: say("about.package.version") },
+    {
+      key: "license",
+      head: say("about.license"),
+      text: ({ license }) => license || say("about.package.unsaid"),
+    },
+  ];
   return (
     <Section title={say("about.packages")}>
       <Text>{say("about.packages.what")}</Text>

@@ -1,5 +1,5 @@
 // The tab "Services": a card for each service that is on, and a line for each that is off.
-import { Anchor, Skeleton, Text } from "@mantine/core";
+import { Anchor, Text } from "@mantine/core";
 import { IconPlayerPlay, IconLayoutNavbar, IconPrinter } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { Redirect, useSearchParams } from "wouter";
@@ -8,7 +8,7 @@ import { useAction, useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { PendingPage, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { settingsQuery, slowPollMs } from "../parts/queries.ts";
@@ -42,7 +42,6 @@ function Services() {
   const testAll = useAction(() =>
     Promise.all(testable.map(({ name }) => testService(name).finally(() => void refetch()))),
   );
-  if (error && !data) return <LoadError error={error} />;
   const n = on.filter(({ state }) => state !== "ready").length;
   const count = say("service.count", { n: on.length });
   return (
@@ -59,7 +58,7 @@ function Services() {
       </PageHead>
       {settings?.waits && <RestartOffer />}
       <ProblemNotice error={testAll.error} />
-      {!data && <Skeleton h={500} />}
+      {!data && <PendingPage error={error} height={500} />}
       <div className={classes.cards}>
         {on.map((service) => (
           <ServiceCard key={service.name} service={service} test={() => testService(service.name)} />

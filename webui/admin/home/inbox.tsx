@@ -1,6 +1,6 @@
 // The operator's tasks on the home page. Each line says what is wrong and why, and has a button that fixes
 // it.
-import { Button, Skeleton, Text } from "@mantine/core";
+import { Button, Text } from "@mantine/core";
 import { useDisclosure } from "@mantine/hooks";
 import { IconAlertTriangle, IconBan, IconBulb, IconHourglass } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
@@ -8,7 +8,7 @@ import { useContext, useState } from "react";
 import type { TaskView } from "../../../daemon/features/home/routes.ts";
 import { formatIsoDay } from "../../../daemon/words/clicks.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
-import { Hint, LoadError, Pending } from "../../shared/states.tsx";
+import { Hint, Pending, PendingPage } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { aboutQuery } from "../diagnosis/queries.ts";
 import { Count } from "../parts/marks.tsx";
@@ -29,7 +29,6 @@ export function Inbox({ isQuiet }: { readonly isQuiet?: boolean }) {
   const { say, count } = useWords();
   const { tasks, total, error } = useInbox(useContext(FindFixContext));
   const [showsAll, { toggle }] = useDisclosure(false);
-  if (error && !tasks) return <LoadError error={error} />;
   if (isQuiet && total === 0) return null;
   const others = (tasks?.length ?? 0) - shownAtFirst;
   const moreButton = others > 0 && (
@@ -39,7 +38,7 @@ export function Inbox({ isQuiet }: { readonly isQuiet?: boolean }) {
   );
   return (
     <Section title={say("admin.home.needs")} beside={<Count value={total} />} aside={moreButton} isBare>
-      {!tasks && <Skeleton h={120} />}
+      {!tasks && <PendingPage error={error} height={120} />}
       {tasks?.length === 0 && <Text c="dimmed">{say("home.nothing")}</Text>}
       {tasks && tasks.length > 0 && (
         <ul className={classes.tasks} aria-label={say("admin.home.needs")}>

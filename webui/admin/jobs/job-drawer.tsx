@@ -214,9 +214,7 @@ function Owner({ login }: { readonly login: string }) {
         <PageLink href={accountUrl(login)}>{user?.name ?? login}</PageLink>
       </span>
       {user && (
-        <Text size="sm" c="dimmed" component="span">
-          {`${login} · ${user.limited ? money(user.spendable) : say("portal.unlimited")}`}
-        </Text>
+        <Hint span>{`${login} · ${user.limited ? money(user.spendable) : say("portal.unlimited")}`}</Hint>
       )}
     </Stack>
   );

@@ -1,5 +1,5 @@
 // The page of one lease: its running account, its invoices, its costs and its terms.
-import { Button, Card, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Card, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useLocation, useParams } from "wouter";
@@ -9,7 +9,7 @@ import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { downloadBlob, fetchFile } from "../../shared/download.ts";
-import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, PendingPage, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
@@ -32,7 +32,7 @@ export function LeasePage() {
   const isInReach = useIsInReach();
   const { data: printers } = useQuery({ ...printersQuery, enabled: usePermissions()("local.change") });
   const isOwn = isInReach(printers?.find(({ name }) => name === printer) ?? {});
-  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={480} />;
+  if (!data) return <PendingPage error={error} height={480} />;
   return (
     <Withheld value={isOwn ? [] : ["local.change"]}>
       <LeaseRecord key={printer} lease={data[0]} checks={data[1].invoices} />

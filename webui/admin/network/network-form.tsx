@@ -38,17 +38,12 @@ const AddressInput = (props: TextInputProps) => (
   <TextInput {...props} maxLength={maxLengthOf("PUT /api/v1/network", "fixed.address")} {...verbatim} />
 );
 
-const listAddressModes = (say: ReturnType<typeof useWords>["say"]) => [
-  { value: "automatic", label: say("network.automatic") },
-  { value: "fixed", label: say("network.fixed") },
-];
-
 /**
  * Network form, prefilled with the saved settings. On DHCP, the current address is suggested as the fixed
  * one.
  */
 export function NetworkForm({ network }: { readonly network: NetworkView }) {
-  const { say } = useWords();
+  const { say, optionsOf } = useWords();
   const { plan, unconfirmed } = network;
   const [currentCidr = ""] = network.interfaces
     .flatMap(({ addresses }) => addresses)
@@ -87,7 +82,7 @@ export function NetworkForm({ network }: { readonly network: NetworkView }) {
         aria-label={say("network.how")}
         value={isFixed ? "fixed" : "automatic"}
         onChange={(value) => chooseAddressMode(form, network, value === "fixed")}
-        data={listAddressModes(say)}
+        data={optionsOf("network", ["automatic", "fixed"])}
       />
       {isFixed && <FixedAddressFields form={form} />}
       <CountInput

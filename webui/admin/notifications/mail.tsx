@@ -1,12 +1,12 @@
 // Mail page: whether mail leaves and the mailbox for documents is read, and the connection to Microsoft or Google.
-import { Button, Group, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Group, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { MailStateView } from "../../../daemon/features/notifications/routes/mail.ts";
 import type { OAuthSetupView } from "../../../daemon/features/notifications/routes/mail-oauth.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionRow } from "../../shared/buttons.tsx";
-import { Hint, LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { Hint, PendingPage, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -26,7 +26,6 @@ export function MailPage() {
   const aside = useAside();
   const { data: mail, error } = useQuery(mailQuery);
   const asksForOAuth = useAddressParams().params.get("settings") === "mail-oauth";
-  if (error && !mail) return <LoadError error={error} />;
   if (asksForOAuth && mail?.oauth) return <Redirect to={`/admin/mail?open=${mail.oauth.provider}`} replace />;
   return (
     <>
@@ -45,7 +44,7 @@ export function MailPage() {
           <SettingGroup group="messages" />
         </Stack>
       ) : (
-        <Skeleton h={320} />
+        <PendingPage error={error} />
       )}
       <MailDrawers mail={mail} />
     </>

@@ -1,5 +1,5 @@
 // Shows the fields of a record ("facts") as plain text. The user opens one at a time to edit it.
-import { Button, UnstyledButton, VisuallyHidden } from "@mantine/core";
+import { UnstyledButton, VisuallyHidden } from "@mantine/core";
 import type { UseFormInput } from "@mantine/form";
 import { IconPencil } from "@tabler/icons-react";
 import { useQueryClient } from "@tanstack/react-query";
@@ -135,11 +135,7 @@ export function FactForm<Values extends Record<string, unknown>>(props: FactForm
       }}
     >
       {children(form)}
-      <FormFoot label={say("page.save")} size="xs" row={{ gap: "xs" }}>
-        <Button variant="subtle" color="gray" size="xs" onClick={close}>
-          {say("page.cancel")}
-        </Button>
-      </FormFoot>
+      <FormFoot label={say("page.save")} size="xs" row={{ gap: "xs" }} cancel={close} />
     </Form>
   );
 }

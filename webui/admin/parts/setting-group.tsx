@@ -1,11 +1,11 @@
 // Shows one group of settings, on a page or in a drawer. The URL says which setting is open, and of which box.
-import { Skeleton, Stack, Text } from "@mantine/core";
+import { Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { useAddressParams } from "../../shared/address.ts";
 import { NativeSelectField } from "../../shared/choices.tsx";
 import { apiQuery } from "../../shared/queries.ts";
-import { Hint, LoadError, StatusBadge } from "../../shared/states.tsx";
+import { Hint, PendingPage, StatusBadge } from "../../shared/states.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { settingsQuery } from "./queries.ts";
 import { RestartOffer } from "./restart.tsx";
@@ -28,7 +28,7 @@ export function SettingGroup({ group }: { readonly group: SettingGroupName }) {
   const { data: view, error } = useQuery(
     box ? apiQuery("GET /api/v1/settings", { query: { box } }) : settingsQuery,
   );
-  if (!view) return error ? <LoadError error={error} /> : <Skeleton h={names.length * 48} />;
+  if (!view) return <PendingPage error={error} height={names.length * 48} />;
   const settings = names.flatMap((name) => view.settings.find((setting) => setting.name === name) ?? []);
   const differsByBox = boxes.length > 1 && settings.some(({ scope }) => scope === "box");
   const content = (

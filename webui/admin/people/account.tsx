@@ -1,11 +1,11 @@
 // Page of one user: who they are, their rights, credit and quotas, and their timeline beside their profile.
-import { Skeleton, Stack, Text } from "@mantine/core";
+import { Stack, Text } from "@mantine/core";
 import type { ReactNode } from "react";
 import { useParams } from "wouter";
 import type { UserView } from "../../../daemon/features/people/routes/users.ts";
 import { useAddressParams } from "../../shared/address.ts";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError } from "../../shared/states.tsx";
+import { PendingPage } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type CreditAct, CreditDrawer } from "../credit/account-credit.tsx";
 import { AccountStatement } from "../credit/statement.tsx";
@@ -45,7 +45,7 @@ export function AccountPage() {
   return (
     <>
       <RecordHead crumbs={[{ label: say("menu.people"), at: "/admin/accounts" }]} title={login} />
-      {error ? <LoadError error={error} /> : <Skeleton h={320} />}
+      <PendingPage error={error} />
     </>
   );
 }

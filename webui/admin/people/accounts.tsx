@@ -1,8 +1,6 @@
 // Page that lists all users, including former users who still have a balance. Other pages link to its
 // filters as `/admin/accounts?show=cannot-print` and `?show=quota-used-up`.
-import { Button, SegmentedControl } from "@mantine/core";
-import { useDisclosure } from "@mantine/hooks";
-import { IconUserPlus } from "@tabler/icons-react";
+import { SegmentedControl } from "@mantine/core";
 import { Redirect, useSearchParams } from "wouter";
 import { AddButton } from "../../shared/buttons.tsx";
 import { ActivityOffer } from "../parts/activity-offer.tsx";
@@ -13,7 +11,7 @@ import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { AddAccountForm } from "./add-account.tsx";
-import { AddGuestDrawer } from "./add-guest.tsx";
+import { AddGuestButton } from "./add-guest.tsx";
 import { PeopleList } from "./people-list.tsx";
 
 const peopleGroups = ["here", "guests", "left", "cannot-print", "quota-used-up"] as const;
@@ -85,19 +83,6 @@ export function GuestsPage() {
         </Allowed>
       </PageHead>
       <PeopleList narrow={groups.guests.narrow} empty="guest.none" />
-    </>
-  );
-}
-
-function AddGuestButton() {
-  const { say } = useWords();
-  const [opened, { open, close }] = useDisclosure(false);
-  return (
-    <>
-      <Button variant="default" leftSection={<IconUserPlus aria-hidden />} onClick={open}>
-        {say("guest.add")}
-      </Button>
-      <AddGuestDrawer opened={opened} close={close} />
     </>
   );
 }

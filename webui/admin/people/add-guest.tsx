@@ -12,7 +12,7 @@ import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { formatLocalTime, parseLocalTime } from "../../shared/time-zone.ts";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
-import { Aside } from "../parts/drawer.tsx";
+import { AsideButton } from "../parts/drawer.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
 import { Facts } from "../parts/facts.tsx";
 import classes from "../parts/slip.module.css";
@@ -21,21 +21,16 @@ const QrCode = lazy(() => import("../../shared/qr-code.tsx"));
 
 const shortestVisitMs = 60 * 60_000;
 
-export function AddGuestDrawer({ opened, close }: { readonly opened: boolean; readonly close: () => void }) {
+export function AddGuestButton() {
   const { say } = useWords();
-  const [guest, setGuest] = useState<GuestView>();
-  const closeAndReset = (): void => {
-    setGuest(undefined);
-    close();
-  };
   return (
-    <Aside title={say(guest ? "guest.slip" : "guest.add")} opened={opened} close={closeAndReset}>
-      {guest ? <GuestSlip guest={guest} next={() => setGuest(undefined)} /> : <GuestForm made={setGuest} />}
-    </Aside>
+    <AsideButton label={say("guest.add")} leftSection={<IconUserPlus aria-hidden />}>
+      <GuestForm />
+    </AsideButton>
   );
 }
 
-function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
+function GuestForm() {
   const { say } = useWords();
   const zone = useZone();
   // By default the account expires tonight, because most guests come for one day. In the last hour of a day
@@ -50,17 +45,18 @@ function GuestForm({ made }: { readonly made: (guest: GuestView) => void }) {
     endsAt: defaultEnd,
   });
   const { name, credit, creditAs, endsAt } = form.values;
-  const add = useApiAction(
-    "POST /api/v1/guests",
-    (end: number) => ({
-      body: {
-        endsAt: end,
-        ...(name.trim() === "" ? {} : { name: name.trim() }),
-        ...omitUndefined({ credit, creditAs }),
-      },
-    }),
-    made,
-  );
+  const add = useApiAction("POST /api/v1/guests", (end: number) => ({
+    body: {
+      endsAt: end,
+      ...(name.trim() === "" ? {} : { name: name.trim() }),
+      ...omitUndefined({ credit, creditAs }),
+    },
+  }));
+  const next = (): void => {
+    form.reset();
+    add.reset();
+  };
+  if (add.data) return <GuestSlip guest={add.data} next={next} />;
   return (
     <Form
       action={add}

@@ -1,10 +1,8 @@
 // Button that offers credit to the selected users, or to all members of a unit.
-import { Button } from "@mantine/core";
 import { IconGift } from "@tabler/icons-react";
-import { useState } from "react";
 import type { Gift } from "../../../daemon/features/credit/routes/gifts.ts";
 import { useWords } from "../../shared/words.tsx";
-import { Aside } from "../parts/drawer.tsx";
+import { AsideButton } from "../parts/drawer.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { GiftForm } from "./gift-form.tsx";
 
@@ -15,28 +13,25 @@ interface Props {
 
 export function GiftButton({ to, done }: Props) {
   const { say } = useWords();
-  const [isOpen, setOpen] = useState(false);
   const isSelection = "users" in to;
+  if (isSelection && to.users.length === 0) return null;
   return (
     <Allowed to="money.correct">
-      {(!isSelection || to.users.length > 0) && (
-        <Button variant="default" leftSection={<IconGift aria-hidden />} onClick={() => setOpen(true)}>
-          {say(isSelection ? "origin.offered" : "gift.everyone")}
-        </Button>
-      )}
-      <Aside
+      <AsideButton
+        label={say(isSelection ? "origin.offered" : "gift.everyone")}
         title={isSelection ? say("gift.title", { n: to.users.length }) : say("gift.everyone")}
-        opened={isOpen}
-        close={() => setOpen(false)}
+        leftSection={<IconGift aria-hidden />}
       >
-        <GiftForm
-          to={to}
-          done={() => {
-            setOpen(false);
-            done?.();
-          }}
-        />
-      </Aside>
+        {(close) => (
+          <GiftForm
+            to={to}
+            done={() => {
+              close();
+              done?.();
+            }}
+          />
+        )}
+      </AsideButton>
     </Allowed>
   );
 }

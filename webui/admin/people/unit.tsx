@@ -1,12 +1,12 @@
 // Page of one group, department, activity or site: its figures, then its timeline and members beside its facts.
-import { Skeleton, Stack, Text } from "@mantine/core";
+import { Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import { useParams } from "wouter";
 import { priceTitle } from "../../../daemon/words/price-names.ts";
 import type { UnitDetails } from "../../../daemon/features/people/routes/units.ts";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { PendingPage, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Allowed, usePermissions, useIsInReach, Withheld } from "../parts/permissions.tsx";
 import { Figure, Figures, RecordColumns, RecordHead } from "../parts/record.tsx";
@@ -50,8 +50,7 @@ export function UnitPage({ kind }: { readonly kind: UnitKind }) {
         {unit && unit.members > 0 && <GiftButton to={{ kind, name: unit.name }} />}
         {unit && isOwn && <UnitMenu unit={unit} />}
       </RecordHead>
-      {error && !unit && <LoadError error={error} />}
-      {!unit && !error && <Skeleton h={320} />}
+      {!unit && <PendingPage error={error} />}
       {unit && (
         <Stack key={unit.name}>
           <UnitFigures unit={unit} />

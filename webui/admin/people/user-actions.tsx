@@ -16,7 +16,7 @@ import { Aside } from "../parts/drawer.tsx";
 import { EndingKeys } from "../parts/ending-keys.tsx";
 import { type Permission, usePermissions } from "../parts/permissions.tsx";
 import { MoreMenu } from "../parts/record.tsx";
-import { SlipsForm } from "../parts/slips-form.tsx";
+import { SlipsButton } from "../parts/slips-form.tsx";
 import { GroupInput, UnitInput } from "../parts/unit-input.tsx";
 import { useUnitNames } from "../parts/unit-names.ts";
 import { ActPreviewList, useActPreview, type UserAct } from "./act-preview.tsx";
@@ -42,7 +42,6 @@ export function UserActions({ chosen, done, children }: Props) {
   const { say } = useWords();
   const may = usePermissions();
   const [form, setForm] = useState<ActionKind>();
-  const [slipsFor, setSlipsFor] = useState<readonly string[]>();
   const n = chosen.length;
   const rareActions = actionKinds.filter(
     (each) => each !== "top-up" && each !== "groups" && may(permissionFor(each)),
@@ -68,9 +67,7 @@ export function UserActions({ chosen, done, children }: Props) {
           <Button variant="default" onClick={() => setForm("groups")}>
             {say("acts.users.add-to-group")}
           </Button>
-          <Button variant="default" onClick={() => setSlipsFor(chosen.map(({ login }) => login))}>
-            {say("slips.title")}
-          </Button>
+          <SlipsButton label={say("slips.title")} logins={chosen.map(({ login }) => login)} />
         </>
       )}
       {children}
@@ -87,9 +84,6 @@ export function UserActions({ chosen, done, children }: Props) {
           ))}
         </MoreMenu>
       )}
-      <Aside title={say("slips.title")} close={() => setSlipsFor(undefined)}>
-        {slipsFor && <SlipsForm logins={slipsFor} />}
-      </Aside>
       <Aside
         title={form === undefined ? "" : say(`acts.users.${form}`, { n })}
         opened={form !== undefined}
@@ -273,7 +267,17 @@ function ActionDetail({ form, fields }: ActionDetailProps) {
         />
       );
     case "limit":
-      return <LimitSwitch limited={limited} change={fields.set("limited")} />;
+      return (
+        <SegmentedControl
+          aria-label={say("admin.account.limited")}
+          value={String(limited)}
+          onChange={(value) => fields.set("limited")(value === "true")}
+          data={[
+            { value: "true", label: say("admin.account.limited") },
+            { value: "false", label: say("portal.unlimited") },
+          ]}
+        />
+      );
     default:
       return (
         <TextField
@@ -303,27 +307,6 @@ function GroupMoveFields({ fields }: Pick<ActionDetailProps, "fields">) {
         {...fields.bind("text")}
       />
     </>
-  );
-}
-
-function LimitSwitch({
-  limited,
-  change,
-}: {
-  readonly limited: boolean;
-  readonly change: (limited: boolean) => void;
-}) {
-  const { say } = useWords();
-  return (
-    <SegmentedControl
-      aria-label={say("admin.account.limited")}
-      value={String(limited)}
-      onChange={(value) => change(value === "true")}
-      data={[
-        { value: "true", label: say("admin.account.limited") },
-        { value: "false", label: say("portal.unlimited") },
-      ]}
-    />
   );
 }
 

@@ -9,7 +9,6 @@ import { ActionButton, ActionRow } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -142,11 +141,7 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
   );
   return (
     <>
-      <MoneyInput
-        label={say("orders.price")}
-        {...omitUndefined({ first: amount })}
-        onAmount={form.set("amount")}
-      />
+      <MoneyInput label={say("orders.price")} first={amount} onAmount={form.set("amount")} />
       <TextareaField
         label={say("orders.answer")}
         {...form.bind("answer")}
@@ -198,11 +193,7 @@ function PrintButtons({ order }: { readonly order: OrderView }) {
             {say("orders.print", { printer: printerName(printer) })}
           </Button>
         ))}
-        {order.stopped && (
-          <ActionButton action={endRest} variant="default">
-            {say("orders.end-rest")}
-          </ActionButton>
-        )}
+        {order.stopped && <ActionButton action={endRest}>{say("orders.end-rest")}</ActionButton>}
       </Group>
       <ProblemNotice error={error ?? endRest.error} />
       <Hint>{say("orders.elsewhere")}</Hint>

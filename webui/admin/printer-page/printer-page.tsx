@@ -1,5 +1,5 @@
 // The page of one printer: its state, jobs, readings, copier, terminal, settings, prices and rights.
-import { Button, Skeleton } from "@mantine/core";
+import { Button } from "@mantine/core";
 import { IconTool } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -7,7 +7,7 @@ import { useLocation, useParams } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, StatusBadge } from "../../shared/states.tsx";
+import { PendingPage, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PrinterRules } from "../who-may-what/printer-rules.tsx";
 import { RightsTable } from "../who-may-what/rights.tsx";
@@ -43,7 +43,7 @@ export function PrinterPage() {
   const { name = "" } = useParams<{ name: string }>();
   const { data: printer, error } = useApi("GET /api/v1/printers/{printer}", { params: { printer: name } });
   const isInReach = useIsInReach();
-  if (!printer) return error ? <LoadError error={error} /> : <Skeleton h={480} />;
+  if (!printer) return <PendingPage error={error} height={480} />;
   return (
     <Withheld value={isInReach(printer) ? [] : ["printers.change", "equipment.change", "local.change"]}>
       <PrinterRecord key={name} printer={printer} />

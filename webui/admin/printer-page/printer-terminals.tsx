@@ -1,9 +1,9 @@
 // The terminals at which people release their documents for a printer, with their devices and screens.
-import { SimpleGrid, Skeleton, Stack } from "@mantine/core";
+import { SimpleGrid, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { EmptyState } from "../../shared/empty.tsx";
 import { LongSelect } from "../../shared/long-select.tsx";
-import { LoadError } from "../../shared/states.tsx";
+import { PendingPage } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AsideButton, useAside } from "../parts/drawer.tsx";
 import { Section } from "../parts/section.tsx";
@@ -19,7 +19,7 @@ export function PrinterTerminals({ printer }: { readonly printer: string }) {
   const { say } = useWords();
   const aside = useAside({ keepsTab: true });
   const { data, error } = useQuery(placesQuery);
-  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={240} />;
+  if (!data) return <PendingPage error={error} height={240} />;
   const terminals = data
     .flatMap(({ terminal }) => terminal ?? [])
     .filter(({ printers }) => printers.includes(printer))

@@ -25,7 +25,6 @@ import { PriceExample } from "./price-example.tsx";
 import { comparePrices, findChangedPrices, type PriceFacts, withRemovals } from "./price-facts.ts";
 import { type GroupFactor, PriceGroups } from "./price-groups.tsx";
 import { type SizeDraft, SizePrices, toSizeDraft, toSizePrices } from "./size-prices.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 
 interface Props {
   readonly price?: PriceView;
@@ -74,11 +73,9 @@ function toPrices({
   duplex,
   sheet,
   finishing,
-  finishes,
-  paperTypes,
-  copier,
   groups,
   vat,
+  ...others
 }: Draft): PriceFacts | undefined {
   const sizePrices = toSizePrices(moreSizes);
   if (
@@ -104,9 +101,7 @@ function toPrices({
     duplex,
     sheet,
     finishing,
-    finishes,
-    paperTypes,
-    copier,
+    ...others,
     groups: Object.fromEntries(shares),
     vat,
   };
@@ -185,7 +180,7 @@ function BasePriceFields({
   const [first] = useState(draft);
   const bindAmount = (name: "mono" | "color" | "sheet" | "finishing") => ({
     label: say(`admin.price.${name}`),
-    ...omitUndefined({ first: first[name] }),
+    first: first[name],
     onAmount: (amount: number | undefined) => put({ [name]: amount }),
   });
   const field = useSearchParams()[0].get("field");

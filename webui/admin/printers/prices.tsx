@@ -12,7 +12,7 @@ import { ReloadableForm } from "../parts/conflict.tsx";
 import { Aside, AsideButton, drawerUrl, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, usePermissions, UnlessShared } from "../parts/permissions.tsx";
-import { printersQuery } from "../parts/queries.ts";
+import { usePrinters } from "../parts/queries.ts";
 import { PriceImport } from "./import-prices.tsx";
 import { formatFactor } from "./price-factors.ts";
 import { PriceForm } from "./price-form.tsx";
@@ -24,7 +24,7 @@ export function PricesPage() {
   const words = useWords();
   const { say, language } = words;
   const { data: prices, error, refetch } = useQuery(pricesQuery);
-  const { data: printers } = useQuery(printersQuery);
+  const printers = usePrinters();
   const maySetDefault = usePermissions()("prices.change");
   const aside = useAside();
   // Refetch before closing, so that a form opened right afterwards shows the saved values.
@@ -39,7 +39,7 @@ export function PricesPage() {
         <AddButton onClick={aside.add}>{say("admin.prices.add")}</AddButton>
       </PageHead>
       <DataTable
-        columns={buildColumns(words, printers ?? [])}
+        columns={buildColumns(words, printers)}
         rows={prices}
         error={error}
         keyOf={({ name }) => name}
@@ -76,15 +76,12 @@ function buildColumns(
   const amountColumn = (key: "mono" | "color", head: string): Column<PriceView> => ({
     key,
     head,
-    text: (price) => money(price[key]),
+    amount: (price) => price[key],
     show: (price) => (
       <PageLink href={`${drawerUrl(price.name)}&field=${key}`} c="inherit">
         {money(price[key])}
       </PageLink>
     ),
-    sort: (price) => price[key],
-    cell: (price) => price[key] / 10_000,
-    figures: true,
   });
   const sizeColumn = (key: "a3" | "a5", head: string): Column<PriceView> => ({
     key,

@@ -110,13 +110,7 @@ function ZoneCheck() {
   return (
     <Form action={check} isReady={domain.trim() !== ""} gap="sm">
       <Group align="flex-end">
-        <TextField
-          flex={1}
-          {...labelled("admin.queues.zone.domain")}
-          {...form.bind("domain")}
-          autoCapitalize="none"
-          spellCheck={false}
-        />
+        <TextField flex={1} {...labelled("admin.queues.zone.domain")} {...form.bind("domain")} isVerbatim />
         <SubmitButton variant="default">{say("admin.queues.zone.check")}</SubmitButton>
       </Group>
       <ProblemNotice error={check.error} />

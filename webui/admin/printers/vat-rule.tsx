@@ -1,11 +1,10 @@
 // Form that sets when VAT is due: when a job is printed, or when credit is paid in.
-import { Group, NumberInput, Radio, Stack } from "@mantine/core";
+import { NumberInput, Radio, Stack } from "@mantine/core";
 import { useApiAction } from "../../shared/actions.ts";
 import type { Answer } from "../../shared/api.ts";
-import { ActionButton } from "../../shared/buttons.tsx";
+import { ActionRow } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 
@@ -24,35 +23,26 @@ function RuleForm({ rule }: { readonly rule: Answer<"GET /api/v1/ledger/vat-rule
   });
   return (
     <Section title={say("vat.due")}>
-      <Stack gap="sm">
-        <Radio.Group aria-label={say("vat.due")} {...form.getInputProps("due")}>
-          <Stack gap="xs">
-            <Radio value="print" {...labelled("vat.with-print")} />
-            <Radio value="payment" {...labelled("vat.with-payment")} />
-          </Stack>
-        </Radio.Group>
-        {due === "payment" && (
-          <NumberInput
-            w={160}
-            label={say("vat.rate")}
-            {...form.getInputProps("percent")}
-            min={0}
-            max={100}
-            decimalScale={1}
-            suffix=" %"
-          />
-        )}
-        <ProblemNotice error={save.error} />
-        <Group>
-          <ActionButton
-            action={save}
-            variant="filled"
-            disabled={due === rule.due && permille === rule.permille}
-          >
-            {say("page.save")}
-          </ActionButton>
-        </Group>
-      </Stack>
+      <Radio.Group aria-label={say("vat.due")} {...form.getInputProps("due")}>
+        <Stack gap="xs">
+          <Radio value="print" {...labelled("vat.with-print")} />
+          <Radio value="payment" {...labelled("vat.with-payment")} />
+        </Stack>
+      </Radio.Group>
+      {due === "payment" && (
+        <NumberInput
+          w={160}
+          label={say("vat.rate")}
+          {...form.getInputProps("percent")}
+          min={0}
+          max={100}
+          decimalScale={1}
+          suffix=" %"
+        />
+      )}
+      <ActionRow action={save} variant="filled" disabled={due === rule.due && permille === rule.permille}>
+        {say("page.save")}
+      </ActionRow>
     </Section>
   );
 }

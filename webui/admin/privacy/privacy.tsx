@@ -1,11 +1,11 @@
 // Shows and sets how long the box keeps each kind of personal data.
-import { Alert, Anchor, Group, List, NumberInput, Skeleton, Stack } from "@mantine/core";
+import { Alert, Anchor, Group, List, NumberInput, Stack } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { PrivacyView } from "../../../daemon/features/privacy/routes/privacy.ts";
 import { formatDay } from "../../../daemon/words/format.ts";
 import { maximumOf } from "../../shared/limits.ts";
 import { apiQuery } from "../../shared/queries.ts";
-import { Hint, LoadError } from "../../shared/states.tsx";
+import { Hint, PendingPage } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Section } from "../parts/section.tsx";
 import { SettingGroup } from "../parts/setting-group.tsx";
@@ -26,7 +26,7 @@ export const privacyQuery = apiQuery("GET /api/v1/privacy");
 export function PrivacySections() {
   const { say } = useWords();
   const { data, error } = useQuery(privacyQuery);
-  if (!data) return error ? <LoadError error={error} /> : <Skeleton h={420} />;
+  if (!data) return <PendingPage error={error} height={420} />;
   return (
     <Stack>
       <Section title={say("privacy.kept")} id="privacy">

@@ -65,10 +65,7 @@ function AuditList({ list, onlyLimits = false }: ListProps) {
   const entries = data?.pages.flatMap((page) => page.entries);
   return (
     <>
-      <PageHead
-        title={say(onlyLimits ? "admin.page.limit-changes" : `admin.page.audit-${list}`)}
-        hint={say(onlyLimits ? "may.changes.hint" : `audit.${list}.hint`)}
-      >
+      <PageHead hint={say(onlyLimits ? "may.changes.hint" : `audit.${list}.hint`)}>
         {(["xlsx", "csv"] as const).map((as) => (
           <DownloadLink
             key={as}

@@ -1,6 +1,6 @@
 // Scans page: the scanners, where scans are delivered, and the latest scans.
 import { Anchor, Stack, Title } from "@mantine/core";
-import { useMemo, useState } from "react";
+import { useState } from "react";
 import type { ScannerView } from "../../../daemon/features/scans/routes.ts";
 import type { Answer } from "../../shared/api.ts";
 import { AddButton } from "../../shared/buttons.tsx";
@@ -83,7 +83,6 @@ function LatestScans() {
   const { data } = useApi("GET /api/v1/scans", { refetchInterval: refreshMs });
   const [scanToAssign, setScanToAssign] = useState<Scan>();
   const assign = usePermissions()("jobs.change") ? setScanToAssign : undefined;
-  const columns = useMemo(() => buildScanColumns(words, assign), [words, assign]);
   return (
     <Stack gap="sm" mt="lg">
       <Title order={2} size="h4">
@@ -91,7 +90,7 @@ function LatestScans() {
       </Title>
       <DataTable
         name={say("admin.scans.list")}
-        columns={columns}
+        columns={buildScanColumns(words, assign)}
         rows={data?.scans}
         keyOf={({ id }) => id}
         empty={{ title: say("admin.scans.list.none"), hint: null }}

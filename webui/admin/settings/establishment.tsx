@@ -1,5 +1,5 @@
 // Console page on which a place describes itself. It arranges the cards of each subject.
-import { Divider, Group, SimpleGrid, Skeleton, Stack, Text } from "@mantine/core";
+import { Divider, Group, SimpleGrid, Stack, Text } from "@mantine/core";
 import { IconPencil } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
@@ -9,7 +9,7 @@ import { useApiAction } from "../../shared/actions.ts";
 import { Mark } from "../../shared/establishment-mark.tsx";
 import { establishmentQuery } from "../../shared/establishment-query.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
-import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, PendingPage, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside, AsideButton } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -29,7 +29,7 @@ import { PageLink } from "../../shared/links.tsx";
 
 export function EstablishmentPage() {
   const { data: saved, error } = useQuery({ ...establishmentQuery, refetchOnMount: "always" });
-  if (!saved) return error ? <LoadError error={error} /> : <Skeleton h={320} />;
+  if (!saved) return <PendingPage error={error} />;
   return (
     <>
       <PageHead />

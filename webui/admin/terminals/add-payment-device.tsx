@@ -158,11 +158,7 @@ function NewDeviceForm({ terminal, kind, close }: FormProps) {
       )}
       {isCoinLine && options && <CoinLineFields options={options} set={set} />}
       {isCoinLine && add.isPending && <Hint role="status">{say("payment-device.searching")}</Hint>}
-      <FormFoot label={say("payment-device.install")}>
-        <Button variant="default" onClick={close}>
-          {say("page.cancel")}
-        </Button>
-      </FormFoot>
+      <FormFoot label={say("payment-device.install")} cancel={close} />
     </Form>
   );
 }

@@ -46,11 +46,7 @@ export function PaymentDevice(props: Props) {
       {trial.isPending && simulated && <SimulatedCoins {...props} />}
       <ProblemNotice error={trial.error} />
       <Group gap="xs">
-        {takes.length > 0 && (
-          <ActionButton action={trial} variant="default">
-            {say("payment-device.trial")}
-          </ActionButton>
-        )}
+        {takes.length > 0 && <ActionButton action={trial}>{say("payment-device.trial")}</ActionButton>}
         {kind !== "vending" && (
           <Button variant="default" disabled={trial.isPending} onClick={() => setEditing(true)}>
             {say("payment-device.edit")}
@@ -99,11 +95,7 @@ function ChangeForm({ terminal, device, payment, close }: Props & { readonly clo
         options={options}
         set={(changes) => form.setValues({ options: { ...options, ...changes } })}
       />
-      <FormFoot label={say("payment-device.save")}>
-        <Button variant="default" onClick={close}>
-          {say("page.cancel")}
-        </Button>
-      </FormFoot>
+      <FormFoot label={say("payment-device.save")} cancel={close} />
     </Form>
   );
 }

@@ -105,7 +105,7 @@ function PersonSearch({
         <UnstyledButton key={person.login} className={classes.person} onClick={() => choose(person)}>
           <span className={classes.name}>
             {person.name}
-            <Text component="span" c="dimmed" size="sm">
+            <Hint span>
               {person.visit ? (
                 <BillLine bill={person.visit} />
               ) : (
@@ -113,7 +113,7 @@ function PersonSearch({
                   .filter(Boolean)
                   .join(" · ")
               )}
-            </Text>
+            </Hint>
           </span>
           <span className="figures">{money(person.visit?.due ?? person.spendable)}</span>
         </UnstyledButton>

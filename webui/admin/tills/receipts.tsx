@@ -10,7 +10,7 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { ReasonForm } from "../parts/reason-form.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
@@ -149,9 +149,9 @@ function ReceiptRow({
     <div className={classes.receipt} data-back={back}>
       <div className={classes.name}>
         <span>{name}</span>
-        <Text component="span" size="sm" c="dimmed">
+        <Hint span>
           {[receipt, time, ...(form === "cash" ? [] : [say(`till.form.${form}`)])].join(" · ")}
-        </Text>
+        </Hint>
       </div>
       <span className={`figures ${classes["amount"]}`}>{money(amount)}</span>
       <Group gap={0} wrap="nowrap">

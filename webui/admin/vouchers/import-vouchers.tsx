@@ -1,12 +1,12 @@
 // Imports vouchers from another program. The administrator checks the columns and totals in a preview before
 // any voucher becomes valid.
-import { Alert, Button, Group, Stack } from "@mantine/core";
+import { Button, Group, Stack } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { useState } from "react";
 import type { VoucherFieldName, VoucherListPreview } from "../../../daemon/features/vouchers/routes.ts";
 import { useAction } from "../../shared/actions.ts";
 import { SelectField } from "../../shared/select-field.tsx";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
 import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
@@ -51,11 +51,7 @@ export function VoucherImport() {
     uploadList("POST /api/v1/vouchers/file", choices.file, toQuery(choices)),
   );
   if (bringIn.data)
-    return (
-      <Alert color="green" role="status">
-        {say("voucher.brought", { n: bringIn.data.batch.count })}
-      </Alert>
-    );
+    return <SuccessAlert>{say("voucher.brought", { n: bringIn.data.batch.count })}</SuccessAlert>;
   if (!upload)
     return (
       <Stack>

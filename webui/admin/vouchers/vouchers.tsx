@@ -1,6 +1,6 @@
 // Vouchers page: creates batches, downloads their printable sheets, and imports vouchers from another
 // program.
-import { Alert, Button, Group, NumberInput, Stack } from "@mantine/core";
+import { Button, Group, NumberInput, Stack } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { maximumOf } from "../../shared/limits.ts";
@@ -10,7 +10,7 @@ import type { VoucherBatchView } from "../../../daemon/features/vouchers/routes.
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { omitUndefined } from "../../shared/omit-undefined.ts";
-import { ProblemNotice } from "../../shared/states.tsx";
+import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { CreditOriginInput, type NewCreditOrigin, newCreditOrigins } from "../parts/credit-origin.tsx";
@@ -56,9 +56,7 @@ function MadeBatch({ batch }: { readonly batch: VoucherBatchView }) {
   const { say } = useWords();
   return (
     <Stack>
-      <Alert color="green" role="status">
-        {say("voucher.made", { n: batch.count })}
-      </Alert>
+      <SuccessAlert>{say("voucher.made", { n: batch.count })}</SuccessAlert>
       <SheetsLink batch={batch.id} leftSection={<IconDownload aria-hidden />} />
     </Stack>
   );

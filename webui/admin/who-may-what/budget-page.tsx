@@ -1,5 +1,5 @@
 // Page of one budget: its balance, then its movements and members beside its terms.
-import { Button, Menu, Skeleton, Stack, Text } from "@mantine/core";
+import { Button, Menu, Stack, Text } from "@mantine/core";
 import { IconArrowBackUp, IconCoins, IconPrinter } from "@tabler/icons-react";
 import { type ReactNode, useState } from "react";
 import { useLocation, useParams } from "wouter";
@@ -11,7 +11,7 @@ import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useApi } from "../../shared/queries.ts";
-import { LoadError, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
+import { PendingPage, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Aside } from "../parts/drawer.tsx";
 import { usePermissions } from "../parts/permissions.tsx";
@@ -54,8 +54,7 @@ export function BudgetPage() {
       >
         {budget && <BudgetActs budget={budget} />}
       </RecordHead>
-      {error && !budget && <LoadError error={error} />}
-      {!budget && !error && <Skeleton h={320} />}
+      {!budget && <PendingPage error={error} />}
       {budget && <BudgetBody key={purse} budget={budget} />}
     </>
   );

@@ -5,10 +5,9 @@ import type { BudgetView } from "../../../daemon/features/who-may-what/routes/bu
 import { callApi } from "../../shared/api.ts";
 import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { bindParts } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
+import { type Bound, TextField } from "../../shared/form.tsx";
 import { maxLengthOf } from "../../shared/limits.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Facts } from "../parts/facts.tsx";
@@ -167,7 +166,7 @@ function RefillFact({ budget }: Props) {
     >
       {({ value: values, change }) => (
         <>
-          <RefillFields values={values} change={change} />
+          <RefillFields value={values} change={change} />
           {values.way !== "never" && !budget.refill && <Text size="sm">{say("budget.refill.first")}</Text>}
         </>
       )}
@@ -175,13 +174,7 @@ function RefillFact({ budget }: Props) {
   );
 }
 
-function RefillFields({
-  values,
-  change,
-}: {
-  readonly values: RefillValues;
-  readonly change: (values: RefillValues) => void;
-}) {
+function RefillFields({ value: values, change }: Bound<RefillValues>) {
   const { say, optionsOf } = useWords();
   const { way, amount, ceiling } = values;
   const bind = bindParts(values, change);
@@ -201,7 +194,7 @@ function RefillFields({
           />
           <MoneyInput
             label={say("budget.refill.amount")}
-            {...omitUndefined({ first: amount })}
+            first={amount}
             onAmount={(typed) => change({ ...values, amount: typed })}
           />
         </>
@@ -209,7 +202,7 @@ function RefillFields({
       {way === "add" && (
         <MoneyInput
           label={say("budget.refill.ceiling")}
-          {...omitUndefined({ first: ceiling })}
+          first={ceiling}
           onAmount={(typed) => change({ ...values, ceiling: typed })}
         />
       )}

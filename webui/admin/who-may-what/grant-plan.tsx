@@ -7,7 +7,6 @@ import { SwitchField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { MoneyInput } from "../../shared/money-input.tsx";
-import { omitUndefined } from "../../shared/omit-undefined.ts";
 import { useApi } from "../../shared/queries.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { Hint } from "../../shared/states.tsx";
@@ -58,12 +57,7 @@ function PlanForm({ group, plan, close }: PlanFormProps) {
   return (
     <Form action={save} isReady={isReady} gap="sm">
       <Group gap="sm" align="flex-end">
-        <MoneyInput
-          w={160}
-          label={say("grant.amount")}
-          {...omitUndefined({ first: amount })}
-          onAmount={form.set("amount")}
-        />
+        <MoneyInput w={160} label={say("grant.amount")} first={amount} onAmount={form.set("amount")} />
         <SelectField
           w={160}
           label={say("grant.span")}

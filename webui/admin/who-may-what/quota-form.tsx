@@ -69,7 +69,7 @@ export function QuotaForm({ owner, part, offers, isDeferred }: FormProps) {
           </SimpleGrid>
           <MoneyInput
             label={say("quota.amount")}
-            {...omitUndefined({ first: quota?.amount })}
+            first={quota?.amount}
             onAmount={(amount) => form.setFieldValue("limits.amount", amount)}
           />
           <SwitchField label={say("quota.sheets")} {...form.bind("sheets")} />

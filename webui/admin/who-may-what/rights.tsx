@@ -1,6 +1,6 @@
 // Page of access rights, shown as a matrix with a row for each user group and a column for each printer
 // function. The matrix applies to all printers, to a printer group, or to one printer.
-import { Group, Select, Skeleton, Table, Text, UnstyledButton } from "@mantine/core";
+import { Group, Select, Table, Text, UnstyledButton } from "@mantine/core";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
 import { useApi } from "../../shared/queries.ts";
@@ -8,7 +8,7 @@ import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import type { UnitView } from "../../../daemon/features/people/routes/units.ts";
 import { foldForSearch } from "../../../daemon/words/index.ts";
-import { Hint, LoadError, ProblemNotice } from "../../shared/states.tsx";
+import { Hint, PendingPage, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { usePrinters } from "../parts/queries.ts";
@@ -94,8 +94,7 @@ export function RightsTable(scope: PrinterSelection) {
   const [filter, setFilter] = useState("");
   const functions = useGivableFunctions();
   const { act, change, pressed } = useTicks(scope);
-  if (error && !data) return <LoadError error={error} />;
-  if (!data) return <Skeleton h={240} />;
+  if (!data) return <PendingPage error={error} height={240} />;
   const rows = buildRows(data.rights, groups?.units ?? []);
   const found = rows.filter(({ title }) => foldForSearch(title ?? "").includes(foldForSearch(filter)));
   const groupsOfPrinter = printers.find(({ name }) => name === scope.printer)?.groups ?? [];

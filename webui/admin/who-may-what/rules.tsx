@@ -54,6 +54,7 @@ export function RulesPage() {
         onSuccess: aside.close,
       },
     );
+  const saving = { isSaving: saveRules.isPending, error: saveRules.error, save };
   return (
     <>
       <PageHead hint={say(seesAll ? "rule.hint" : "rule.hint.own")}>
@@ -98,18 +99,10 @@ export function RulesPage() {
       </Allowed>
       {data && <RuleHistory versions={data.before} restore={(version) => saveRules.mutate(version.rules)} />}
       <Aside title={say("rule.add")} opened={aside.adding} close={aside.close}>
-        <RuleForm isSaving={saveRules.isPending} error={saveRules.error} save={save} />
+        <RuleForm {...saving} />
       </Aside>
       <Aside title={openRule?.title ?? say("rule.change")} close={aside.close}>
-        {openRule && (
-          <RuleForm
-            key={openRule.id}
-            rule={openRule}
-            isSaving={saveRules.isPending}
-            error={saveRules.error}
-            save={save}
-          />
-        )}
+        {openRule && <RuleForm key={openRule.id} rule={openRule} {...saving} />}
       </Aside>
     </>
   );
@@ -136,6 +129,11 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
   const { say } = words;
   const { off, ...enabledRule } = rule;
   const name = rule.title ?? describeRuleAction(words, rule);
+  const buttons = [
+    { act: "up", Icon: IconArrowUp, onClick: up },
+    { act: "down", Icon: IconArrowDown, onClick: down },
+    { act: "remove", Icon: IconTrash, onClick: () => change(undefined), color: "red" },
+  ] as const;
   return (
     <Card bg="var(--quoin-card)" shadow="sm" p="sm">
       <Group justify="space-between" gap="xs" align="flex-start">
@@ -151,33 +149,18 @@ function RuleCard({ rule, href, change, up, down }: CardProps) {
             value={!off}
             change={(isOn) => change(isOn ? enabledRule : { ...rule, off: true })}
           />
-          <ActionIcon
-            variant="subtle"
-            size="lg"
-            aria-label={say("rule.up", { name })}
-            disabled={!up}
-            onClick={up}
-          >
-            <IconArrowUp size={18} aria-hidden />
-          </ActionIcon>
-          <ActionIcon
-            variant="subtle"
-            size="lg"
-            aria-label={say("rule.down", { name })}
-            disabled={!down}
-            onClick={down}
-          >
-            <IconArrowDown size={18} aria-hidden />
-          </ActionIcon>
-          <ActionIcon
-            variant="subtle"
-            size="lg"
-            color="red"
-            aria-label={say("rule.remove", { name })}
-            onClick={() => change(undefined)}
-          >
-            <IconTrash size={18} aria-hidden />
-          </ActionIcon>
+          {buttons.map(({ act, Icon, ...button }) => (
+            <ActionIcon
+              key={act}
+              variant="subtle"
+              size="lg"
+              aria-label={say(`rule.${act}`, { name })}
+              disabled={!button.onClick}
+              {...button}
+            >
+              <Icon size={18} aria-hidden />
+            </ActionIcon>
+          ))}
         </Group>
       </Group>
     </Card>
