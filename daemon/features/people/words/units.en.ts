@@ -102,7 +102,6 @@ export const units = {
   "guest.ends": "Valid until",
   "guest.credit": "Credit",
   "guest.make": "Create the account",
-  "guest.slip": "Slip for the guest",
   "guest.slip.hint": "The code is shown only once.",
   "guest.slip.title": "Printing as a guest",
   "guest.slip.login": "Login",

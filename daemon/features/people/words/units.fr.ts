@@ -108,7 +108,6 @@ export const units: Translation<typeof english> = {
   "guest.ends": "Valable jusqu'au",
   "guest.credit": "Crédit",
   "guest.make": "Créer le compte",
-  "guest.slip": "Billet pour l'invité",
   "guest.slip.hint": "Le code ne s'affiche qu'une fois.",
   "guest.slip.title": "Imprimer comme invité",
   "guest.slip.login": "Identifiant",
