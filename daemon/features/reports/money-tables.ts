@@ -1,5 +1,5 @@
 // Reports about money: transactions by kind, and one user's account statement.
-import type { UnpaidOrigin } from "../../domain/money/credit-origin.ts";
+import type { AdjustmentPurpose, UnpaidOrigin } from "../../domain/money/credit-origin.ts";
 import { findMovement, movements, type PaymentMeans } from "../../domain/money/movement.ts";
 import { noSums, type ReportResult, type ReportSums } from "../../domain/reports/report.ts";
 import { sumBy, totalAmount } from "../../domain/sum.ts";
@@ -85,6 +85,7 @@ export interface StatementLine {
   readonly kind: string;
   readonly means?: PaymentMeans;
   readonly origin?: UnpaidOrigin;
+  readonly purpose?: AdjustmentPurpose;
   readonly amount: number;
   readonly balance: number;
   /** The document's title, or the transaction's reason. */

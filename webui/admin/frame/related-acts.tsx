@@ -58,7 +58,7 @@ export function RelatedActs({ tab }: { readonly tab: MenuTab }) {
     <div className={classes.related}>
       {say("find.also")}
       {links.map(({ name, at }) => (
-        <PageLink key={name} href={at} inherit py={4}>
+        <PageLink key={name} href={at} inherit flex="none">
           {say(`find.act.${name}`)}
         </PageLink>
       ))}

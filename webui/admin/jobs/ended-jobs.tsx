@@ -13,6 +13,7 @@ import { JobTable } from "./job-table.tsx";
 import { UnclaimedJobs } from "./live-jobs.tsx";
 import { ReportFilterPills, useReportFilters } from "./report-filters.tsx";
 import { useJobs } from "./use-jobs.ts";
+import { useWords } from "../../shared/words.tsx";
 
 const columnKeys: readonly JobColumn[] = [
   "title",
@@ -28,6 +29,8 @@ const columnKeys: readonly JobColumn[] = [
 ];
 
 export function EndedJobsPage({ which }: { readonly which: "ended" | "review" }) {
+  const words = useWords();
+  const { say } = words;
   const aside = useAside();
   const { addressOf } = aside;
   const { fields = [] } = useApi("GET /api/v1/job-fields").data ?? {};

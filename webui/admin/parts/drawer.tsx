@@ -8,7 +8,7 @@ import { useWords } from "../../shared/words.tsx";
 import { revealRefusal } from "./reveal-refusal.ts";
 import { useAddressParams } from "../../shared/address.ts";
 
-export interface AsideControls {
+interface AsideControls {
   /** The item that is open in the drawer, as the URL names it. */
   readonly open: string | undefined;
   /** The drawer shows the form that adds a new item. */
