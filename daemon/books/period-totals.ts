@@ -13,6 +13,7 @@ export interface Takings {
   readonly color: number;
   /** Charges minus the period's refunds; can be negative. */
   readonly charged: number;
+  /** Payments, less the change that coin acceptors gave. */
   readonly paidIn: number;
 }
 
@@ -46,7 +47,8 @@ export function sumTakings(books: BooksFile, from: number, to: number, users?: r
     books.database
       .prepare(
         `SELECT count(*) AS jobs, sum(sides) AS impressions, sum(colorSides) AS color,
-           (SELECT sum(json ->> '$.legs[0].amount') FROM row WHERE +kind = 'top-up' AND ${where}) AS paidIn
+           (SELECT sum(json ->> '$.legs[0].amount') FROM row
+            WHERE (+kind = 'top-up' OR (+kind = 'adjustment' AND +id GLOB 'coin.*')) AND ${where}) AS paidIn
          FROM ${buildPagesSql(where)}`,
       )
       .get(values),

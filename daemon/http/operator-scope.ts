@@ -27,6 +27,7 @@ import { withPrintersInScope } from "../state/queries/scope-rules.ts";
 import { answerInScope } from "../state/queries.ts";
 import { mapInTurns } from "../runtime/event-loop.ts";
 import { accountOwnerOf } from "../state/people-index.ts";
+import { sortTillsBySite } from "./till-sites.ts";
 
 /** Returns where a user has a permission, including the departments that name them as manager. */
 export function findReach(
@@ -195,7 +196,8 @@ function scopeBooks({ accounting, books }: Core, scope: OperatorScope): Core["bo
         .flatMap(({ owner }): string[] => (scope.own.hasBudget(owner) ? [budgetAccount(owner)] : []));
       return (await books.budgetSpending(period)).filter(({ key }) => visible.includes(key));
     },
-    paymentSums: (query) => books.paymentSums({ ...query, ...reportScope() }),
+    paymentSums: (query) =>
+      books.paymentSums({ ...query, ...reportScope(), tills: sortTillsBySite(accounting, reach.sites) }),
     transactions: (query) => books.transactions({ ...query, ...reportScope() }),
     changes: async (query) => {
       const people = await mapInTurns(users(), (id) => {

@@ -236,7 +236,7 @@ function mountRoute(
       const answer = await (route.document && !route.hasOwnLimit
         ? web.uploads.admit(caller.by.name, request.raw, respond)
         : respond());
-      if (isRefusal(answer)) return sendProblem(reply, toNamedProblem(context, answer, language));
+      if (isRefusal(answer)) return sendProblem(reply, toNamedProblem(scopedContext, answer, language));
       if (route.file) return sendFile(reply, answer as FileAnswer);
       if (route.lines) return sendLines(reply, answer as Iterable<string>, disconnect.signal);
       return sendJson(reply, await finishInTurns(encodeAnswer(route.answer, answer)));

@@ -3,7 +3,7 @@
 // for use at the cash desk or for a later print. Pure.
 import { money, zero } from "../domain/money/money.ts";
 import type { UserSession } from "./job-selection.ts";
-import type { SignedInState, State } from "./states-and-timeouts.ts";
+import { readingMs, type SignedInState, type State } from "./states-and-timeouts.ts";
 import type { Transition, TransitionTable } from "./transition.ts";
 
 /** Signs the user out. A visitor with unspent coins gets change first. */
@@ -52,6 +52,9 @@ export function withoutPayment(session: UserSession, amount: number): UserSessio
 
 export const changeMoves: TransitionTable<"change"> = {
   change: {
-    key: (turn, state) => (state.waiting === undefined ? turn.leave(state) : state),
+    key: (turn, state) => {
+      const isUnread = state.code !== undefined && turn.now < state.since + readingMs;
+      return state.waiting !== undefined || isUnread ? state : turn.leave(state);
+    },
   },
 };

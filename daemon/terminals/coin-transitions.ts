@@ -2,7 +2,7 @@
 // beside the terminal. All of these count as user activity, like a key press. Pure.
 import { defined } from "../domain/defined.ts";
 import { money } from "../domain/money/money.ts";
-import { toReceiptState, withoutPayment } from "./coin-change-transitions.ts";
+import { signOutWithChange, withoutPayment } from "./coin-change-transitions.ts";
 import type { UserSession } from "./job-selection.ts";
 import { toReviewState } from "./list-keys.ts";
 import {
@@ -11,6 +11,7 @@ import {
   type SignedInState,
   type State,
   type StateName,
+  type StateNamed,
 } from "./states-and-timeouts.ts";
 import type { Transition } from "./transition.ts";
 import { stopCopying } from "./walk-up-transitions.ts";
@@ -45,13 +46,20 @@ export function applyCoinInput(turn: Transition, state: State, input: CoinInput)
   const touched: UserSession = { ...current.visit, touchedAt: turn.now };
   if (input.name === "copied") {
     const { name: _name, ...copied } = input;
-    return { ...current, visit: { ...touched, copied } };
+    // The copier also reports when a print changes the credit, which does not show that anybody is there.
+    const isUnused = current.name === "result" && copied.pages === 0;
+    if (!isUnused) return { ...current, visit: { ...touched, copied } };
+    const under = { ...current, visit: { ...current.visit, copied } };
+    return state.name === "countdown" ? { ...state, under } : under;
   }
   if (input.name === "card-reverted")
     return input.user === touched.person.id
       ? { ...current, visit: withoutPayment(touched, input.amount) }
       : state;
-  if (input.name === "given-back") return handleChangeGiven(turn, state, touched, input);
+  if (input.name === "given-back")
+    return current.name === "change" && current.waiting === input.id
+      ? handleChangeGiven(turn, { ...current, visit: touched }, input)
+      : state;
   if (input.name === "coin") {
     const amount = money((touched.coins?.amount ?? 0) + input.amount);
     return leaveCreditNotice({
@@ -64,26 +72,21 @@ export function applyCoinInput(turn: Transition, state: State, input: CoinInput)
   const isDispensingCard = current.name === "card-sale" && current.waiting !== undefined;
   if (!coins?.returnable || isDispensingCard || busyStates.has(current.name))
     return { ...current, visit: touched };
-  // A visitor's change is known only once their last copy is charged.
-  if (visit.person.guest && visit.copied?.pages) return toReceiptState(turn, touched);
+  // A visitor waits for their change, because a part of it may come as a voucher that only they should read.
+  if (visit.person.guest) return signOutWithChange(turn, { ...current, visit: touched });
   turn.request({ name: "give-back", amount: coins.amount });
   return { ...current, visit };
 }
 
-/**
- * Handles the end of paying out change. Change that could not be paid in coins becomes a voucher code. That
- * code is worth money, so it is shown no matter which screen the user was on.
- */
+/** Handles the end of paying out change. What could not be paid in coins is shown as a voucher code. */
 function handleChangeGiven(
   turn: Transition,
-  state: State,
-  visit: UserSession,
-  { id, code, amount }: InputNamed<"given-back">,
+  state: StateNamed<"change">,
+  { code, amount }: InputNamed<"given-back">,
 ): State {
-  const problem = state.name === "change" ? state.problem : undefined;
+  const { visit, problem } = state;
   if (code !== undefined)
     return { name: "change", visit, since: turn.now, code, ...defined({ amount, problem }) };
-  if (state.name !== "change" || state.waiting !== id) return state;
   return problem ? { name: "change", visit, since: turn.now, problem } : turn.leave(state);
 }
 

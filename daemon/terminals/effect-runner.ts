@@ -340,7 +340,14 @@ export function* quotePrices(
 
 const toActor = ({ login }: Person): Actor => ({ kind: "user", name: login });
 
-const toKnownInput = (id: number, user: User): Input => ({ name: "known", id, person: toPerson(user) });
+const toKnownInput = (id: number, user: User): Input => ({
+  name: "known",
+  id,
+  person: {
+    ...toPerson(user),
+    ...defined({ visitorLanguage: user.visit === undefined ? undefined : user.language }),
+  },
+});
 
 export const toPerson = (user: User): Person => ({
   id: user.id,

@@ -33,6 +33,8 @@ export interface Person {
   readonly moreTime?: true;
   /** Set for a visitor, who prints without an account. What they paid here and did not spend is returned. */
   readonly guest?: true;
+  /** The language in which a visitor who typed their code sent their documents. */
+  readonly visitorLanguage?: string;
 }
 
 /** A request for the price of one job, with one ticket, at one printer. */

@@ -1,5 +1,6 @@
 // State transitions while jobs print one after another: progress, a stopped printer, a changed price and the
 // result, as well as prints that continue after their user has left. Pure.
+import { offersCopies } from "./open-copier.ts";
 import { unreachable } from "../domain/bug.ts";
 import { firstPartOf } from "../domain/jobs/job-parts.ts";
 import { isRefusal } from "../domain/refusal.ts";
@@ -440,7 +441,7 @@ export const releasingMoves: TransitionTable<
         : advanceRun(turn, visit, { ...state.run, left: toUnpricedOrders(fresh) });
     },
     key: (turn, state, { key }) => {
-      if (key === "back" || (key === "enter" && state.visit.rows.length === 0 && !state.visit.asksCopies))
+      if (key === "back" || (key === "enter" && state.visit.rows.length === 0 && !offersCopies(state.visit)))
         return signOutWithChange(turn, state);
       const again = restartSelection(state.visit, key);
       if (again) return turn.fetch(again);

@@ -29,6 +29,8 @@ import type { SizeChange } from "../domain/jobs/size-change.ts";
 /** The signed-in user. `credit` is absent for users with unlimited credit. */
 export interface Header {
   readonly person: string;
+  /** The language of a visitor's own page, which a touch screen takes on. */
+  readonly visitorLanguage?: string;
   readonly credit?: Money;
   /** What a user with limited credit owes, whoever pays for the jobs that are shown. */
   readonly debt?: Money;

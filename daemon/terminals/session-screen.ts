@@ -1,5 +1,6 @@
 // Turns the state of a session into a screen. PURE.
 
+import { offersCopies } from "./open-copier.ts";
 import { sumBy } from "../domain/sum.ts";
 import {
   isOrdering,
@@ -319,6 +320,7 @@ function headerOf(visit: UserSession, rows: readonly Row[]): Header {
   return {
     person: visit.person.name,
     at: listDestinations(visit, rows),
+    ...defined({ visitorLanguage: visit.person.visitorLanguage }),
     ...defined({ credit, debt, coins: visit.coins, cards: visit.cards, copied: visit.copied }),
   };
 }
@@ -353,7 +355,7 @@ function resultView({ run, visit }: StateNamed<"result">): Omit<ScreenOf<"result
     charged: money(sum((view) => view.charged)),
     refunded: money(sum((view) => view.refunded)),
     waiting: visit.rows.length,
-    ...(visit.asksCopies ? { copies: true } : {}),
+    ...(offersCopies(visit) ? { copies: true } : {}),
     ...(visit.sealed ? { sealed: true } : {}),
   };
 }

@@ -34,6 +34,7 @@ import { copyMoves } from "./copier-transitions.ts";
 import { optionMoves } from "./finishing-transitions.ts";
 import { choosingMoves, pendingConfirmationOf } from "./job-list-transitions.ts";
 import { findPersonAskedForCard, messageMoves } from "./message-transitions.ts";
+import { findDeadlineAfterPrint } from "./open-copier.ts";
 import { payerMoves } from "./payer-transitions.ts";
 import { ticketMoves } from "./print-option-transitions.ts";
 import { applyToBackgroundRuns, isDeserted, releasingMoves } from "./printing-transitions.ts";
@@ -63,6 +64,7 @@ import { applyTouch, isBackKey, priceOtherColor } from "./touch-transitions.ts";
 import { Transition, type TransitionTable } from "./transition.ts";
 import { unlockingMoves } from "./unlock-transitions.ts";
 import {
+  changeMs,
   holdsVisitorMoney,
   receiptMsFor,
   startCopying,
@@ -237,7 +239,8 @@ function inactivityDeadline(state: SignedInState): number | undefined {
   if (state.name === "deleting" && state.waiting.length > 0) return undefined;
   if (state.name === "result" && state.automatic && !state.visit.copied && !state.visit.asksCopies)
     return Math.max(state.since, state.visit.touchedAt) + automaticResultMs;
-  // Allow twice the usual inactivity time when giving change, because paying out coins takes seconds and the
+  if (state.name === "change" && state.waiting !== undefined) return state.since + changeMs;
+  // Allow twice the usual inactivity time after giving change, because there are coins to pick up and the
   // user might have a voucher code to write down. Do the same while a job's secret is typed, because a web
   // page reports no key presses until the whole secret is entered.
   if (state.name === "change")
@@ -245,7 +248,7 @@ function inactivityDeadline(state: SignedInState): number | undefined {
   if (isSale(state) && state.waiting !== undefined) return undefined;
   if (state.name === "secret")
     return state.waiting === undefined ? state.visit.touchedAt + 2 * inactivityMsFor(state.visit) : undefined;
-  return state.visit.touchedAt + inactivityMsFor(state.visit);
+  return findDeadlineAfterPrint(state) ?? state.visit.touchedAt + inactivityMsFor(state.visit);
 }
 
 /** Returns when the state next changes on its own, in monotonic time. */

@@ -12,7 +12,7 @@ export function buildWalkUpScreen(state: WalkUpState, header: Header): Screen {
     return {
       state: "receipt",
       seconds: receiptMsFor(state) / 1000,
-      ...defined({ ending: state.ending }),
+      ...defined({ ending: state.ending, visitorLanguage: header.visitorLanguage }),
       person: header.person,
     };
   if (state.card) return { state: "paying", amount: state.card.amount, forCopies: true, ...header };

@@ -11,7 +11,7 @@ const receiptMs = 20_000;
 /** A code that is worth money stays long enough to find a pen. */
 const codeMs = 90_000;
 /** Longer than the box waits for its devices, and than full hoppers take. */
-const changeMs = 5 * 60_000;
+export const changeMs = 5 * 60_000;
 
 const hasCode = ({ receipt, unsettled }: VisitEnding): boolean => Boolean(receipt?.voucher ?? unsettled);
 
@@ -28,6 +28,7 @@ const hasBegun = ({ visit: { coins, copied }, card }: StateNamed<"copying">): bo
 export function holdsVisitorMoney(state: State): boolean {
   const current = state.name === "countdown" ? state.under : state;
   if (current.name === "receipt") return !current.ending || hasCode(current.ending);
+  if (current.name === "change") return current.waiting !== undefined || current.code !== undefined;
   return current.name === "copying" && hasBegun(current);
 }
 

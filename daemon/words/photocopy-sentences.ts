@@ -110,3 +110,14 @@ export const coinLabel = (language: string, coin: Money): string =>
   (coin / currencyUnit).toLocaleString(language, {
     minimumFractionDigits: coin % currencyUnit === 0 ? 0 : 2,
   });
+
+/** Says what leaving gives back: the coins that the hoppers can make of it, and a voucher for the rest. */
+export function returnSentence(
+  { say, money }: CopyWording,
+  change: number,
+  slot: CoinValues | undefined,
+): string {
+  const rest = (slot?.given ?? []).reduceRight((left, coin) => left % coin, change);
+  if (rest === change) return say("photocopy.voucher", { amount: money(change) });
+  return say(rest > 0 ? "photocopy.returns.part" : "photocopy.returns", { amount: money(change - rest) });
+}

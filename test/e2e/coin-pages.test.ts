@@ -35,7 +35,6 @@ test("inserted coins are shown and returned at the touch screen, and counted in 
         .catch(() => undefined),
     );
   await drop(20_000);
-  await page.getByText("+2,00 €").waitFor();
   await page.getByText("Crédit 7,00 €").waitFor();
   await shows("Aucun document à imprimer", "coins-inserted");
   await page.setViewportSize({ width: 480, height: 320 });

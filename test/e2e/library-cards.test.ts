@@ -24,7 +24,7 @@ test("a barcode that is typed or scanned signs in with its PIN, also while the l
   ];
   await box.quoin("library", "set", "--url", library.url, ...account);
   const finishWithPin = async ({ pin, name }: typeof scanned): Promise<void> => {
-    await waitForScreen(box, /Library card\?/);
+    await waitForScreen(box, /library card's PIN/);
     await pressKeys(box, `${pin}#`);
     await waitForScreen(box, new RegExp(name.slice(0, 3)));
   };

@@ -1,6 +1,8 @@
 // The bar of keys at the foot of the screen. Its three places never move: leave, the printer, print.
 import { IconLogout } from "@tabler/icons-react";
 import type { ReactNode } from "react";
+import type { CoinValues } from "../../daemon/domain/printers/copy-offer.ts";
+import { returnSentence } from "../../daemon/words/photocopy-sentences.ts";
 import { useWords } from "../shared/words.tsx";
 import { KeyBadge, TouchButton } from "./controls.tsx";
 import frame from "./frame.module.css";
@@ -8,7 +10,8 @@ import { usePress } from "./keys.ts";
 
 interface KeyBarProps {
   /** The amount that leaving returns. */
-  readonly change?: string | undefined;
+  readonly change?: number;
+  readonly slot?: CoinValues | undefined;
   /** The keypad key that leaves too. */
   readonly badge?: string | undefined;
   /** What leaving does where nobody is signed in. */
@@ -18,8 +21,8 @@ interface KeyBarProps {
   readonly children?: ReactNode;
 }
 
-export function KeyBar({ change, badge, leave, aside, children }: KeyBarProps) {
-  const { say } = useWords();
+export function KeyBar({ change = 0, slot, badge, leave, aside, children }: KeyBarProps) {
+  const { say, money } = useWords();
   const press = usePress();
   return (
     <footer className={frame.bar}>
@@ -27,10 +30,10 @@ export function KeyBar({ change, badge, leave, aside, children }: KeyBarProps) {
         <IconLogout aria-hidden />
         <span className={frame.lines}>
           <b>{say("kiosk.leave")}</b>{" "}
-          {change !== undefined && (
+          {change > 0 && (
             <>
-              <span className={frame.sentence}>{say("photocopy.returns", { amount: change })}</span>
-              <span className={frame.amount}>{change}</span>
+              <span className={frame.sentence}>{returnSentence({ say, money }, change, slot)}</span>
+              <span className={frame.amount}>{money(change)}</span>
             </>
           )}
         </span>

@@ -1,6 +1,6 @@
 // Header of the kiosk. It shows the user's name and credit, or else the printer's name. It also has a
 // language switch, which applies only to the current session.
-import { IconArrowBackUp, IconCoins, IconFlask } from "@tabler/icons-react";
+import { IconFlask } from "@tabler/icons-react";
 import { payerLabel } from "../../daemon/words/purses.ts";
 import { callApi } from "../shared/api.ts";
 import { TouchButton } from "./controls.tsx";
@@ -64,9 +64,12 @@ const isCopierShown = (screen: SignedInScreen): boolean => screen.state === "lis
 type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;
 
 function UserSummary({
-  screen: { person, credit, debt, coins, copied, order },
+  screen: { person, credit, debt, coins, copied, order, visitorLanguage },
 }: {
-  readonly screen: Pick<SignedInScreen, "person" | "credit" | "debt" | "coins" | "order"> & {
+  readonly screen: Pick<
+    SignedInScreen,
+    "person" | "credit" | "debt" | "coins" | "order" | "visitorLanguage"
+  > & {
     readonly copied?: SignedInScreen["copied"] | undefined;
   };
 }) {
@@ -75,17 +78,15 @@ function UserSummary({
   return (
     <>
       <span className={head.who} dir="auto">
-        {sanitizeText(person)}
+        {visitorLanguage ? say("visit.name") : sanitizeText(person)}
       </span>
       {budget && <Budget {...budget} />}
       {!budget && (credit !== undefined || debt || coins || copied) && (
         <span className={head.credit} role="status">
           {debt && <Debt amount={money(debt)} />}{" "}
           {credit !== undefined && (credit > 0 || !debt) && <Credit credit={money(credit)} />}{" "}
-          {coins && (
-            <b className={head.coins} title={say("screen.coins", { amount: money(coins.amount) })}>
-              +{money(coins.amount)}
-            </b>
+          {coins && credit === undefined && (
+            <b className={head.coins}>{say("screen.coins", { amount: money(coins.amount) })}</b>
           )}{" "}
           {copied && (
             <span className={head.copied}>
@@ -151,13 +152,12 @@ function CoinReturnButton({ coins }: Pick<SignedInScreen, "coins">) {
   if (!coins?.returnable) return undefined;
   return (
     <TouchButton
-      className={head.tool}
+      className={`${head.tool} ${head.giveBack}`}
       aria-label={say("kiosk.coins.return")}
-      title={say("kiosk.coins.return")}
       onClick={() => void callApi("POST /api/v1/kiosk/coins/return").catch(() => undefined)}
     >
-      <IconCoins className={head.wording} aria-hidden />
-      <IconArrowBackUp aria-hidden />
+      <span className={head.whole}>{say("kiosk.coins.return")}</span>
+      <span className={head.short}>{say("kiosk.coins.return.short")}</span>
     </TouchButton>
   );
 }

@@ -23,17 +23,30 @@ const fullLayouts = {
  */
 const compactLayers = ["abcdefghijklmnopqrstuvwxyz", `${digits}.-_@+'"!?,;:/&#*`, "\\()[]{}$%=~"] as const;
 
+/** Above a session's three keys, the smallest screen has three rows. Each set then has two halves of this size. */
+const keysInHalf = 18;
+const halvedLayers = [`${compactLayers[0]}${digits}`, compactLayers.slice(1).join("").replace(digits, "")];
+
+interface KeyboardProps {
+  readonly type: EditText;
+  readonly few: boolean;
+  readonly isHalved: boolean;
+}
+
 type EditText = (change: (text: string) => string) => void;
 
 /** On-screen keyboard with layers and a shift key. `few` selects the layout for the smallest screen. */
-export function Keyboard({ type, few }: { readonly type: EditText; readonly few: boolean }) {
+export function Keyboard({ type, few, isHalved }: KeyboardProps) {
   const { say, language } = useWording();
   const [capitals, setCapitals] = useState(false);
   const [layer, setLayer] = useState(0);
   const layers: readonly (readonly [string, string])[] = few
-    ? compactLayers.map((keys) => [keys, ""])
+    ? (isHalved ? halvedLayers : compactLayers).map((keys) => [keys, ""])
     : [fullLayouts[toFullLanguage(language)], fullLayouts.signs];
-  const [first, last] = layers[layer] ?? ["", ""];
+  const [isTurned, setTurned] = useState(false);
+  const [all, last] = layers[layer] ?? ["", ""];
+  const halves = isHalved ? [all.slice(0, keysInHalf), all.slice(keysInHalf)] : [all];
+  const [first = "", hidden] = isTurned ? halves.reverse() : halves;
   const next = (layer + 1) % layers.length;
   const renderKey = (letter: string): ReactNode => {
     const character = capitals && layer === 0 ? letter.toUpperCase() : letter;
@@ -53,6 +66,12 @@ export function Keyboard({ type, few }: { readonly type: EditText; readonly few:
   return (
     <fieldset className={css.keyboard} aria-label={say("kiosk.login.keyboard")}>
       {[...first].map(renderKey)}
+      {hidden && (
+        <TouchButton
+          className={css.key}
+          onClick={() => setTurned(!isTurned)}
+        >{`${hidden[0]}…${hidden.at(-1)}`}</TouchButton>
+      )}
       <TouchButton
         className={css.key}
         aria-pressed={capitals}
@@ -65,7 +84,10 @@ export function Keyboard({ type, few }: { readonly type: EditText; readonly few:
       <TouchButton
         className={css.key}
         aria-label={say(next === 0 ? "kiosk.login.letters" : "kiosk.login.signs")}
-        onClick={() => setLayer(next)}
+        onClick={() => {
+          setLayer(next);
+          setTurned(false);
+        }}
       >
         {next === 0 ? "abc" : "#+="}
       </TouchButton>

@@ -39,6 +39,7 @@ function PairedKiosk({ view }: { readonly view: KioskView }) {
   const press = useMemo(() => createPress(() => cardsRef.current), []);
   const wasKeyboardUsed = useKeyboard(press);
   useLanguageReset(screen);
+  useVisitorLanguage(screen);
   if (!screen && lost)
     return <ConnectionNotice title={say("kiosk.lost")} hint={say("kiosk.lost.hint")} busy />;
   if (!screen) return <ConnectionNotice title={say("kiosk.connecting")} busy />;
@@ -147,4 +148,15 @@ function useLanguageReset(screen: KioskScreen | undefined): void {
     const timer = window.setTimeout(() => lend(undefined), languageTimeoutMs);
     return () => window.clearTimeout(timer);
   }, [state, language, lend]);
+}
+
+/** Takes on the language of a visitor's own page when they sign in, if the place offers it. */
+function useVisitorLanguage(screen: KioskScreen | undefined): void {
+  const { offered, lend } = useWords();
+  const shown = screen?.state === "countdown" ? screen.under : screen;
+  const wanted = shown && "person" in shown && shown.person !== "" ? shown.visitorLanguage : undefined;
+  const language = offered.find((each) => each === wanted);
+  useEffect(() => {
+    if (language) lend(language);
+  }, [language, lend]);
 }

@@ -67,7 +67,12 @@ export function JobListScreen({ screen, services }: ListProps<ListState>) {
       <Tiles key={list?.page}>
         {areKeysFirst && keys[0]}
         {rows.map((row, index) => (
-          <JobRow key={row.job} row={row} badge={list && String(index + 1)} />
+          <JobRow
+            key={row.job}
+            row={row}
+            badge={list && String(index + 1)}
+            isOrdered={rows.length === 1 && screen.order?.rows[0]?.job === row.job}
+          />
         ))}
         {keys.slice(areKeysFirst ? 1 : 0)}
         {list && list.unlisted > 0 && (
@@ -133,8 +138,15 @@ export function EmptyList({
   );
 }
 
+interface JobRowProps {
+  readonly row: ListRow;
+  readonly badge: string | undefined;
+  /** The green key prints a lone document without a touch, so it is shown ticked. */
+  readonly isOrdered: boolean;
+}
+
 /** A document that cannot print is not selected by a touch, but opened, to show why and what to do. */
-function JobRow({ row, badge }: { readonly row: ListRow; readonly badge: string | undefined }) {
+function JobRow({ row, badge, isOrdered }: JobRowProps) {
   const wording = useJobWording();
   const { say, title, price } = wording;
   const press = usePress();
@@ -147,7 +159,7 @@ function JobRow({ row, badge }: { readonly row: ListRow; readonly badge: string 
       <Tile
         act={{ on: isHeld ? "options" : "document", job }}
         badge={badge}
-        isChosen={isHeld ? undefined : chosen}
+        isChosen={isHeld ? undefined : chosen || isOrdered}
         lead={isHeld ? <Obstacle aria-hidden /> : <Mark />}
         label={<RowTitle text={title(row.title)} />}
         note={describeRow(row, wording)}

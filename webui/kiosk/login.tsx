@@ -50,6 +50,7 @@ export default function LoginScreen({ afterCard, done }: LoginScreenProps) {
         },
       ]}
       form={form}
+      isSignIn
       sure={say("kiosk.login.in")}
       busy={isPending}
       error={error}

@@ -44,7 +44,8 @@ export function CopyingScreen({ screen }: CopyingProps) {
       </div>
       <KeyBar
         badge="*"
-        change={change > 0 ? wording.money(change) : undefined}
+        change={change}
+        slot={offer?.coins ?? screen.slot}
         aside={offer && <Tariff offer={offer} />}
       />
     </>

@@ -37,6 +37,7 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
         )}
         {sealed && <p className={css.text}>{say("screen.result.sealed")}</p>}
         {waiting > 0 && <p className={css.text}>{say("screen.result.waiting", { n: waiting })}</p>}
+        {copies && screen.copied && areAllComplete && <p>{say("kiosk.result.leave")}</p>}
       </ScreenBody>
       <ButtonBar>
         {waiting > 0 && <KeyButton keys="#" icon={IconList} label={say("kiosk.result.list")} />}

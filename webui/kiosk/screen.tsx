@@ -17,7 +17,12 @@ export function CurrentScreen({ screen, view }: { readonly screen: KioskScreen; 
   if (screen.state === "paying" && screen.forCopies) return <CardPaymentScreen screen={screen} />;
   if (screen.state === "receipt") return <ReceiptScreen screen={screen} />;
   return isSignInState(screen) ? (
-    <SignInScreen libraryCards={view.libraryCards === true} screen={screen} portal={view.portal} />
+    <SignInScreen
+      libraryCards={view.libraryCards === true}
+      hasReader={view.hasReader}
+      screen={screen}
+      portal={view.portal}
+    />
   ) : (
     <SessionScreen screen={screen} view={view} />
   );

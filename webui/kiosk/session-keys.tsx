@@ -28,7 +28,7 @@ export function SessionKeys(props: SessionKeysProps) {
     state === "list" ? screen.chosen === 0 : ["releasing", "stopped", "result"].includes(state);
   const change = screen.slot && screen.order ? Math.min(screen.coins?.amount ?? 0, screen.credit ?? 0) : 0;
   return (
-    <KeyBar change={change > 0 ? wording.money(change) : undefined} badge={starLeaves ? "*" : undefined}>
+    <KeyBar change={change} slot={screen.slot} badge={starLeaves ? "*" : undefined}>
       <PrinterKey {...props} />
       <TouchButton
         className={frame.key}

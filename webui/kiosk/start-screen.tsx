@@ -31,9 +31,10 @@ interface PromptProps {
   readonly screen: SignInState;
   /** Whether the keypad also takes the number of a library card. */
   readonly libraryCards: boolean;
+  readonly hasReader: boolean;
 }
 
-export function SignInScreen({ screen, portal, libraryCards }: PromptProps & { readonly portal: string }) {
+export function SignInScreen({ screen, portal, ...ways }: PromptProps & { readonly portal: string }) {
   const { state } = screen;
   const { say } = useWording();
   const [isTypingLogin, setTypingLogin] = useState(false);
@@ -62,7 +63,7 @@ export function SignInScreen({ screen, portal, libraryCards }: PromptProps & { r
       <WelcomeScreen
         offer={screen.photocopy}
         portal={portal}
-        libraryCards={libraryCards}
+        {...ways}
         buyCard={buyCard}
         showKeypad={() => setWantsKeypad(true)}
       >
@@ -74,9 +75,9 @@ export function SignInScreen({ screen, portal, libraryCards }: PromptProps & { r
     <div className={door.door}>
       <div className={door.aside}>
         {wantsKeypad && state === "idle" ? (
-          <CodeInvitation libraryCards={libraryCards} />
+          <CodeInvitation {...ways} />
         ) : (
-          <SignInPrompt screen={screen} libraryCards={libraryCards} />
+          <SignInPrompt screen={screen} {...ways} />
         )}
         {!wantsKeypad && buyCard}
         {typing && <LoginButton label={say(`kiosk.${typing}`)} act={() => setTypingLogin(true)} />}
@@ -96,16 +97,16 @@ export function SignInScreen({ screen, portal, libraryCards }: PromptProps & { r
   );
 }
 
-function SignInPrompt({ screen, libraryCards }: PromptProps) {
+function SignInPrompt({ screen, ...ways }: PromptProps) {
   const { say } = useWording();
   switch (screen.state) {
     case "idle":
-      return <Invitation screen={screen} libraryCards={libraryCards} />;
+      return <Invitation screen={screen} {...ways} />;
     case "identify":
       return (
         <Invitation
           screen={screen}
-          libraryCards={libraryCards}
+          {...ways}
           notice={say("kiosk.queue", { queue: sanitizeText(screen.queue) })}
         />
       );
@@ -159,6 +160,7 @@ function LoginButton({ label, act }: { readonly label: string; readonly act: () 
 function Invitation({
   screen,
   libraryCards,
+  hasReader,
   notice,
 }: PromptProps & {
   readonly screen: ScreenOf<"idle" | "identify">;
@@ -167,10 +169,12 @@ function Invitation({
   const { say } = useWording();
   return (
     <div className={`${door.said} ${door.invites}`}>
-      <Emblem icon={IconId} />
+      <Emblem icon={hasReader ? IconId : IconKeyboard} />
       <EstablishmentName />
       <h1 className={door.invitation}>
-        {say("kiosk.card")} <small>{say(libraryCards ? "kiosk.card.or-number" : "kiosk.card.or")}</small>
+        {say(hasReader ? "kiosk.card" : "photocopy.type-code")}{" "}
+        {hasReader && <small>{say(libraryCards ? "kiosk.card.or-number" : "kiosk.card.or")}</small>}
+        {!hasReader && libraryCards && <small>{say("photocopy.have-code.or-card")}</small>}
       </h1>
       {notice !== undefined && <p className={css.text}>{notice}</p>}
       {screen.state === "idle" && screen.cutOff && (

@@ -33,6 +33,8 @@ interface TextEntryProps<N extends string> {
   /** Label of the submit button. */
   readonly sure: string;
   readonly busy: boolean;
+  /** Set before a session, when the three keys take no room. */
+  readonly isSignIn?: boolean;
   readonly error?: Error | null;
   readonly send: () => void;
   readonly back: () => void;
@@ -44,6 +46,7 @@ export function TextEntry<N extends string>({
   form,
   sure,
   busy,
+  isSignIn,
   error = null,
   send,
   back,
@@ -105,7 +108,7 @@ export function TextEntry<N extends string>({
         </TouchButton>
       </div>
       <ProblemNotice error={error} />
-      {usesOnScreenKeyboard && <Keyboard type={type} few={isCompact} />}
+      {usesOnScreenKeyboard && <Keyboard type={type} few={isCompact} isHalved={isCompact && !isSignIn} />}
     </form>
   );
 }

@@ -17,6 +17,7 @@ interface WelcomeProps {
   readonly offer: NonNullable<ScreenOf<"idle">["photocopy"]>;
   readonly portal: string;
   readonly libraryCards: boolean;
+  readonly hasReader: boolean;
   readonly showKeypad: () => void;
   readonly buyCard: ReactNode;
   /** Notices about the printers. */
@@ -27,6 +28,7 @@ export default function WelcomeScreen({
   offer,
   portal,
   libraryCards,
+  hasReader,
   showKeypad,
   buyCard,
   children,
@@ -65,8 +67,8 @@ export default function WelcomeScreen({
       )}
       {offer.runsOn > 0 && <p className={css.text}>{depositSentence(wording, offer)}</p>}
       <div className={look.notices}>{children}</div>
-      <h1 className={look.cardLine}>
-        <IconId aria-hidden /> {say("photocopy.have-card")}
+      <h1 className={hasReader ? look.cardLine : css.unseen}>
+        <IconId aria-hidden /> {say(hasReader ? "photocopy.have-card" : "visit.title")}
       </h1>
     </div>
   );

@@ -4,12 +4,11 @@ import { IconChevronLeft, IconCircleCheck } from "@tabler/icons-react";
 import type { MyJobView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import type { VisitView } from "../../daemon/features/people/routes/visits.ts";
 import { formatMoment } from "../../daemon/words/format.ts";
-import { useSignOut } from "../shared/session.tsx";
 import { Hint } from "../shared/states.tsx";
 import { listPrinters, toKnownPrinterState } from "./printer-choice.tsx";
 import { DocumentSummary } from "./visit-document.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
-import { ReceiptButton } from "./visit-memory.tsx";
+import { LeaveDevice, ReceiptButton } from "./visit-memory.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
 import { useWords, useZone } from "../shared/words.tsx";
 import classes from "./visit.module.css";
@@ -18,10 +17,9 @@ interface Props {
   readonly visit: VisitView;
   readonly jobs: readonly MyJobView[];
   readonly back: () => void;
-  readonly forget: () => void;
 }
 
-export function VisitCheckout({ visit, jobs, back, forget }: Props) {
+export function VisitCheckout({ visit, jobs, back }: Props) {
   const { say, money, printerName } = useWords();
   const { due, total, printer, printers } = visit.bill;
   const isPaid = due === 0;
@@ -69,7 +67,7 @@ export function VisitCheckout({ visit, jobs, back, forget }: Props) {
       <section className={classes.ticket} data-paid={isPaid} aria-label={say("visit.code")}>
         <Text>{say("visit.code")}</Text>
         <CodeDigits code={visit.code} />
-        <Text>{say(isPaid ? "visit.code.type" : "visit.pay.desk")}</Text>
+        <Text>{say(isPaid ? "visit.code.type" : `visit.pay.${visit.payAt}`)}</Text>
       </section>
       <VisitEnd visit={visit} />
       <div>
@@ -85,27 +83,8 @@ export function VisitCheckout({ visit, jobs, back, forget }: Props) {
       {isPaid && documents}
       <ReceiptButton />
       {isPaid && total > 0 && <Hint ta="center">{say("visit.unused")}</Hint>}
-      <LeaveDevice forget={forget} />
+      <LeaveDevice />
     </VisitFrame>
-  );
-}
-
-function LeaveDevice({ forget }: Pick<Props, "forget">) {
-  const { say } = useWords();
-  const signOut = useSignOut();
-  const leave = (): void => {
-    forget();
-    void signOut();
-  };
-  return (
-    <>
-      <Hint ta="center" mt="auto">
-        {say("visit.leave.hint")}
-      </Hint>
-      <Button variant="subtle" size="md" onClick={leave}>
-        {say("visit.leave")}
-      </Button>
-    </>
   );
 }
 

@@ -12,7 +12,7 @@ import { PageSpinner, ProblemNotice, SuccessAlert } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { findCopierTicket } from "./copier-ticket.ts";
 import { meQuery } from "./me-query.ts";
-import { useVisitMemory } from "./visit-memory.tsx";
+import { LeaveDevice, useVisitMemory } from "./visit-memory.tsx";
 import { VisitPayment } from "./visit-payment.tsx";
 import { LeftoverCredit } from "./visit-rest.tsx";
 
@@ -42,6 +42,7 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
   const { say, money } = words;
   const { visit } = useSession();
   useVisitMemory();
+  const code = useApi("GET /api/v1/me/visit").data?.code;
   const [pages, setPages] = useState(usualPages);
   const credit = useQuery(meQuery).data?.spendable ?? 0;
   const [hadCredit, setHadCredit] = useState(false);
@@ -92,6 +93,7 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
       <Anchor href="/guest" py="sm">
         {say("photocopy.print-instead")}
       </Anchor>
+      <LeaveDevice code={code} />
     </VisitFrame>
   );
 }

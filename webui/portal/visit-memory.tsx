@@ -1,12 +1,15 @@
 // The browser keeps the key of a visit's receipt, which leads to the unused money once the session has ended.
-import { Alert, Anchor, Button } from "@mantine/core";
+import { Alert, Anchor, Button, Stack } from "@mantine/core";
 import { useLocalStorage } from "@mantine/hooks";
 import { IconReceipt } from "@tabler/icons-react";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect } from "react";
 import { callApi } from "../shared/api.ts";
 import { useApi } from "../shared/queries.ts";
+import { useSignOut } from "../shared/session.tsx";
+import { Hint } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
+import classes from "./portal.module.css";
 
 const useKeptKey = () => useLocalStorage({ key: "quoin-visit-receipt", defaultValue: "" });
 const receiptUrl = (key: string): string => `/guest?receipt#${key}`;
@@ -18,14 +21,34 @@ export const useVisitReceipt = (key: string) =>
     enabled: key !== "",
   });
 
-/** Remembers the open visit. Returns the function that forgets it, for a visitor who leaves a shared computer. */
-export function useVisitMemory(): () => void {
+/** Remembers the open visit. */
+export function useVisitMemory(): void {
   const key = useApi("GET /api/v1/me/visit/receipt").data?.key;
-  const [, keep, forget] = useKeptKey();
+  const [, keep] = useKeptKey();
   useEffect(() => {
     if (key) keep(key);
   }, [key, keep]);
-  return forget;
+}
+
+/** Makes a shared computer forget the visit. `code` is given where the page does not show it already. */
+export function LeaveDevice({ code }: { readonly code?: string | undefined }) {
+  const { say } = useWords();
+  const [, , forget] = useKeptKey();
+  const signOut = useSignOut();
+  const leave = (): void => {
+    forget();
+    // The address may hold the key of the receipt, or a mailed link.
+    history.replaceState(null, "", "/guest");
+    void signOut();
+  };
+  return (
+    <Stack gap={4} mt="auto" className={classes.unprinted}>
+      <Hint ta="center">{code ? say("visit.leave.code", { code }) : say("visit.leave.hint")}</Hint>
+      <Button variant="subtle" size="md" onClick={leave}>
+        {say("visit.leave")}
+      </Button>
+    </Stack>
+  );
 }
 
 /** Shows only once money has moved. */
@@ -48,13 +71,20 @@ export function ReceiptButton() {
 
 export function EndedVisit() {
   const { say } = useWords();
-  const [key] = useKeptKey();
+  const [key, , forget] = useKeptKey();
   const { data } = useVisitReceipt(key);
-  if (!data?.visit?.ended || data.visit.left <= 0) return null;
+  const isSettled = data?.visit?.ended === true && data.visit.left <= 0;
+  useEffect(() => {
+    if (isSettled) forget();
+  }, [isSettled, forget]);
+  if (!data?.visit?.ended || isSettled) return null;
   return (
     <Alert role="status" title={say("visit.ended.left")}>
       <Anchor href={receiptUrl(key)} display="block" py={10}>
-        {say("visit.left.keep")}
+        {say(data.visit.givesVoucher ? "visit.left.keep" : "visit.receipt")}
+      </Anchor>
+      <Anchor component="button" py={10} onClick={forget}>
+        {say("visit.ended.not-mine")}
       </Anchor>
     </Alert>
   );

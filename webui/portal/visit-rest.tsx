@@ -9,19 +9,11 @@ interface Props {
   readonly spendable: number;
   /** Set where the credit can still be used, so that the voucher is not the next step. */
   readonly isAside?: boolean;
-  /** Stands in for the session of a visit that has ended. */
-  readonly receiptKey?: string;
 }
 
-export function LeftoverCredit({ spendable, isAside = false, receiptKey }: Props) {
+export function LeftoverCredit({ spendable, isAside = false }: Props) {
   const { say, money } = useWords();
-  const bySession = useApiAction("POST /api/v1/me/visit/voucher", {});
-  const byReceipt = useApiAction(
-    "POST /api/v1/visits/receipt/voucher",
-    { body: { key: receiptKey ?? "" } },
-    { refetch: false },
-  );
-  const createVoucher = receiptKey ? byReceipt : bySession;
+  const createVoucher = useApiAction("POST /api/v1/me/visit/voucher", {});
   if (spendable === 0 && !createVoucher.data)
     return isAside ? null : <Text ta="center">{say("visit.hint")}</Text>;
   return (

@@ -10,7 +10,7 @@ import { useApiAction } from "../shared/actions.ts";
 import { LongSelect } from "../shared/long-select.tsx";
 import { useApi } from "../shared/queries.ts";
 import { useSession } from "../shared/session.tsx";
-import { PageSpinner, ProblemNotice, UnreachableNotice } from "../shared/states.tsx";
+import { PageSpinner, ProblemNotice, SuccessAlert, UnreachableNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 import { meQuery } from "./me-query.ts";
 import { choosePrinter, formatPrinterLabel, listPrinters, useChosenPrinter } from "./printer-choice.tsx";
@@ -19,7 +19,7 @@ import { UploadCards } from "./upload-cards.tsx";
 import { VisitCheckout, VisitEnd } from "./visit-checkout.tsx";
 import { VisitDocument } from "./visit-document.tsx";
 import { VisitFrame } from "./visit-frame.tsx";
-import { ReceiptButton, useVisitMemory } from "./visit-memory.tsx";
+import { LeaveDevice, ReceiptButton, useVisitMemory } from "./visit-memory.tsx";
 import { LeftoverCredit } from "./visit-rest.tsx";
 
 export function VisitPage() {
@@ -36,14 +36,14 @@ function VisitDocuments() {
   const { data: me } = useQuery(meQuery);
   const { data, error } = useApi("GET /api/v1/me/jobs");
   const { data: visit } = useApi("GET /api/v1/me/visit");
-  const forget = useVisitMemory();
+  useVisitMemory();
   const picker = useFilePicker(me);
   // The browser remembers the step, so the code is there after a payment, and the next day at the desk.
   const [atCheckout, setAtCheckout] = useLocalStorage({ key: "quoin-visit-at-checkout", defaultValue: "" });
   if (error && !data) return <UnreachableNotice />;
   const waiting = data?.jobs.filter(({ held }) => held) ?? [];
   if (visit && visit.bill.documents > 0 && atCheckout === login)
-    return <VisitCheckout visit={visit} jobs={waiting} forget={forget} back={() => setAtCheckout("")} />;
+    return <VisitCheckout visit={visit} jobs={waiting} back={() => setAtCheckout("")} />;
   const addDocument = (): void => {
     setAtCheckout("");
     picker.open();
@@ -53,6 +53,9 @@ function VisitDocuments() {
       foot={visit && waiting.length > 0 && <Total bill={visit.bill} next={() => setAtCheckout(login)} />}
     >
       <VisuallyHidden component="h1">{say("visit.documents")}</VisuallyHidden>
+      {visit && visit.printed > 0 && (
+        <SuccessAlert>{say("kiosk.result.pages", { n: visit.printed })}</SuccessAlert>
+      )}
       <UploadCards />
       {!data && <Skeleton h={96} />}
       {waiting.map((job) => (
@@ -79,6 +82,7 @@ function VisitDocuments() {
       {visit && <BilledPrinter bill={visit.bill} jobs={waiting} />}
       {waiting.length === 0 && <ReceiptButton />}
       {visit && <VisitEnd visit={visit} />}
+      <LeaveDevice code={visit?.code} />
     </VisitFrame>
   );
 }

@@ -1,10 +1,11 @@
 // Says what a job lacks at a printer, with a button for each change after which it would print.
-import { Button, Stack, Text } from "@mantine/core";
+import { Alert, Button, Stack, Text } from "@mantine/core";
 import type { MyJobView, WayView } from "../../daemon/features/jobs/routes/my-jobs.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { omitUndefined } from "../shared/omit-undefined.ts";
 import { useApi } from "../shared/queries.ts";
 import { ErrorAlert, ProblemNotice } from "../shared/states.tsx";
+import { useWords } from "../shared/words.tsx";
 import { type PrinterPlace, wrappingButtonProps } from "./printer-choice.tsx";
 import { AddCreditLink } from "./to-add-credit.tsx";
 
@@ -17,15 +18,23 @@ interface Props {
 
 /** Stands in the place of the print button. */
 export function Shortage({ job, place, fixed }: Props) {
+  const { say } = useWords();
   return (
     <>
-      <ErrorAlert>{place.lacks?.sentence}</ErrorAlert>
+      {place.lacks?.code === "account-limit-reached" ? (
+        <Alert color="yellow" title={say("portal.received")}>
+          {place.lacks.sentence}
+        </Alert>
+      ) : (
+        <ErrorAlert>{place.lacks?.sentence}</ErrorAlert>
+      )}
       <WaysOut job={job} place={place} fixed={fixed} />
     </>
   );
 }
 
 export function WaysOut({ job, place, fixed }: Props) {
+  const { say } = useWords();
   const params = { job: job.id };
   const { data } = useApi("GET /api/v1/me/jobs/{job}/ways", {
     params,
@@ -57,6 +66,11 @@ export function WaysOut({ job, place, fixed }: Props) {
         ) : (
           <AddCreditLink key={label} otherwise={<Text size="sm">{label}</Text>} />
         ),
+      )}
+      {place.lacks?.code === "account-limit-reached" && (
+        <Text size="sm">
+          {say("portal.collect")} {say("visit.kept", { n: data.keepHours })}
+        </Text>
       )}
     </Stack>
   );

@@ -123,10 +123,12 @@ export function TextField({ change, isVerbatim, ...props }: TextFieldProps) {
 }
 
 export function PasswordField({ change, ...props }: Omit<PasswordInputProps, "value"> & Bound<string>) {
+  const { say } = useWords();
   return (
     <PasswordInput
       autoComplete="new-password"
       {...props}
+      visibilityToggleButtonProps={{ "aria-label": say("page.reveal"), ...props.visibilityToggleButtonProps }}
       onChange={(event) => change(event.currentTarget.value)}
     />
   );

@@ -1,15 +1,9 @@
-// Buttons for signing in through each single sign-on service, and the hint for library cards.
-import { Button, Divider, Stack, Text } from "@mantine/core";
+// Buttons for signing in through each single sign-on service.
+import { Button, Divider, Stack } from "@mantine/core";
 import { IconLogin2 } from "@tabler/icons-react";
 import { useApi } from "./queries.ts";
 import { saveReturnUrl } from "./sign-in-return.ts";
 import { useWords } from "./words.tsx";
-
-export function LibraryCardHint() {
-  const { say } = useWords();
-  const { data } = useApi("GET /api/v1/session/services");
-  return data?.libraryCards && <Text c="dimmed">{say("sign-in.library-card")}</Text>;
-}
 
 export function SignInServiceButtons() {
   const { say } = useWords();

@@ -12,6 +12,7 @@ import { LanguageChoice } from "./language-choice.tsx";
 import { lazyComponent } from "./lazy-component.tsx";
 import { Hint, SuccessAlert } from "./states.tsx";
 import { TrustLink } from "./trust-link.tsx";
+import { useApi } from "./queries.ts";
 import { useWords } from "./words.tsx";
 
 const SignInReturnStep = lazyComponent(() =>
@@ -20,9 +21,6 @@ const SignInReturnStep = lazyComponent(() =>
 const CodeStep = lazyComponent(() => import("./sign-in-steps.tsx").then((file) => file.CodeStep));
 const SignInServiceButtons = lazyComponent(() =>
   import("./sign-in-services.tsx").then((file) => file.SignInServiceButtons),
-);
-const LibraryCardHint = lazyComponent(() =>
-  import("./sign-in-services.tsx").then((file) => file.LibraryCardHint),
 );
 const AccountRecovery = lazyComponent(() =>
   import("./account-recovery.tsx").then((file) => file.AccountRecovery),
@@ -98,6 +96,8 @@ function SignInForm({
   readonly login: string;
 }) {
   const { say } = useWords();
+  const takesCards =
+    useApi("GET /api/v1/session/services").data?.libraryCards && !location.pathname.startsWith("/admin");
   const [login, setLogin] = useState(initialLogin);
   const [password, setPassword] = useState("");
   const signIn = useApiAction(
@@ -124,9 +124,8 @@ function SignInForm({
       <Title order={2} size="h3">
         {say("sign-in.title")}
       </Title>
-      <LibraryCardHint />
       <TextField
-        label={say("sign-in.login")}
+        label={say(takesCards ? "sign-in.card-number" : "sign-in.login")}
         value={login}
         change={setLogin}
         autoComplete="username"
@@ -137,7 +136,7 @@ function SignInForm({
         autoFocus={initialLogin === ""}
       />
       <PasswordField
-        label={say("sign-in.password")}
+        label={say(takesCards ? "sign-in.card-pin" : "sign-in.password")}
         value={password}
         change={setPassword}
         autoComplete="current-password"

@@ -1,7 +1,7 @@
 // Tills at the cash desk. Each till belongs to one box, so its transactions (lines) and receipts are numbered
 // without gaps even while that box is cut off. Totals are never reset.
 import type { LocalRecord } from "../access/role-permissions.ts";
-import type { AccountId, BoxId, RowId, TillName, UserId } from "../ids.ts";
+import type { AccountId, BoxId, RowId, TerminalName, TillName, UserId } from "../ids.ts";
 import { sumBy } from "../sum.ts";
 import { type Money, money, zero } from "./money.ts";
 import type { Vat } from "./vat.ts";
@@ -316,3 +316,10 @@ export function isInDrawer(
 /** Returns the cash above the till's limit. */
 export const excessCashOf = ({ mostHeld }: Till, { held }: TillState): Money =>
   money(mostHeld ? Math.max(0, held.cash - mostHeld) : 0);
+
+/** Till names are kept short because they are printed on receipts. */
+const maxTillNameLength = 32;
+
+/** The name of the till shared by a terminal's payment devices. */
+export const tillOf = (terminal: TerminalName): TillName =>
+  `coins-${terminal}`.slice(0, maxTillNameLength) as TillName;

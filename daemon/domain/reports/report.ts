@@ -187,7 +187,13 @@ export interface TransactionsQuery extends Pick<SumsQuery, "from" | "to" | "user
 }
 
 /** `after` leaves out the ledger's rows up to that one. */
-export type PaymentsQuery = TransactionsQuery & { readonly after?: number };
+export type PaymentsQuery = TransactionsQuery & { readonly after?: number; readonly tills?: TillsBySite };
+
+/** The accounts of the tills at a reader's sites, and at other sites. All other money follows its payer. */
+export interface TillsBySite {
+  readonly own: readonly string[];
+  readonly others: readonly string[];
+}
 
 /** The money that one account took and gave back, in one form of payment if it is a till's. */
 export interface PaymentLine {

@@ -26,7 +26,7 @@ export const copiers = {
   "refused.copier-not-counted.named": "“{name}” counted nothing. Try another profile.",
 
   "screen.copier-open": "copier open",
-  "screen.copier-locked": "no copying",
+  "screen.copier-locked": "copier closed",
   "kiosk.copier.debt": "Your next payment first covers what you owe.",
   "screen.no-copies.right": "You can't copy here now. Ask at the front desk.",
   "screen.no-copies.quota": "Your quota is too low for a copy. Ask at the front desk.",
@@ -139,8 +139,8 @@ export const copiers = {
   "admin.copier.lock.wrong": "The copier didn't stop. Check the relay's wiring.",
   "admin.copier.lock.now": "Start ten copies now. The copier should stop early…",
   "admin.copier.lock.right": {
-    one: "Locked. {n} sheet still came out after the stop.",
-    other: "Locked. {n} sheets still came out after the stop.",
+    one: "Locked. {n} sheet after the stop is normal.",
+    other: "Locked. {n} sheets come out after the stop. The credit required allows for that.",
   },
   "admin.copier.codes": "User codes",
   "admin.copier.codes.hint": "Load the list into the copier, then bring its counters back.",

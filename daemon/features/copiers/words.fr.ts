@@ -29,7 +29,7 @@ export const copiers: Translation<typeof english> = {
   "refused.copier-not-counted.named": "« {name} » n'a rien compté. Essayez un autre profil.",
 
   "screen.copier-open": "copieur ouvert",
-  "screen.copier-locked": "pas de copie",
+  "screen.copier-locked": "copieur fermé",
   "kiosk.copier.debt": "Votre prochain paiement règle d'abord votre dette.",
   "screen.no-copies.right": "Vous ne pouvez pas copier ici pour l'instant. Demandez à l'accueil.",
   "screen.no-copies.quota": "Votre quota ne suffit pas pour une copie. Demandez à l'accueil.",
@@ -149,8 +149,8 @@ export const copiers: Translation<typeof english> = {
   "admin.copier.lock.wrong": "Le copieur ne s'est pas arrêté. Vérifiez le câblage du relais.",
   "admin.copier.lock.now": "Lancez dix copies maintenant. Le copieur doit s'arrêter avant la fin…",
   "admin.copier.lock.right": {
-    one: "Verrouillé. {n} feuille est encore sortie après l'arrêt.",
-    other: "Verrouillé. {n} feuilles sont encore sorties après l'arrêt.",
+    one: "Verrouillé. {n} feuille après l'arrêt, c'est normal.",
+    other: "Verrouillé. {n} feuilles sortent après l'arrêt. Le crédit exigé en tient compte.",
   },
   "admin.copier.codes": "Codes utilisateur",
   "admin.copier.codes.hint": "Chargez la liste dans le copieur, puis rapportez ses compteurs.",

@@ -177,6 +177,7 @@ export const firstRun = {
   "first-run.photocopy.coins": "Also install the coin acceptor",
   "first-run.photocopy.trial": "Put a sheet on the copier: you will make a few test copies next.",
   "first-run.photocopy.install": "Install and test",
+  "first-run.photocopy.payable": "The payment device is ready. You'll find it under Devices.",
   "first-run.photocopy.copier.change": "Change the copier's settings",
   "first-run.step.payment": "Payment",
   "first-run.todo.payment": "The public has no way to pay yet.",

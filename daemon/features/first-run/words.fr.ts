@@ -183,6 +183,7 @@ export const firstRun: Translation<typeof english> = {
   "first-run.photocopy.trial":
     "Posez une feuille sur le copieur : vous ferez ensuite quelques copies d'essai.",
   "first-run.photocopy.install": "Installer et essayer",
+  "first-run.photocopy.payable": "L'appareil de paiement est prêt. Vous le retrouverez sous Appareils.",
   "first-run.photocopy.copier.change": "Modifier les réglages du copieur",
   "first-run.step.payment": "Paiement",
   "first-run.todo.payment": "Le public n'a encore aucun moyen de payer.",

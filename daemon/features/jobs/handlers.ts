@@ -329,6 +329,7 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
   "GET /api/v1/me/jobs/{job}/ways": (context, { me, params, query, language }) =>
     withOwnJob(context, me, params.job, (job) => ({
       ways: listJobWays(context, job, query.printer, language),
+      keepHours: me.visit === undefined ? context.config.spool.holdHours : context.config.visits.keepHours,
     })),
 
   "GET /api/v1/me/jobs/{job}/picture": (context, { me, params, query: { page }, signal }) =>

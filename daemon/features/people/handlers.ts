@@ -42,7 +42,7 @@ import { previewSlips } from "./slips/plan.ts";
 import { buildUnitDetails, toUnitView } from "./unit-view.ts";
 import { listUnits, removeUnit, setUnit } from "./units.ts";
 import { buildUserDetails, buildUserView, buildViewsWithStanding } from "./user-view.ts";
-import { listVisitors } from "./visitor-list.ts";
+import { describeVisit, listVisitors } from "./visitor-list.ts";
 import { giveRestAsVoucher } from "./visit-voucher.ts";
 
 interface NamedUnit {
@@ -452,7 +452,9 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     const documents = bill.printer
       ? priceVisitDocuments(context, me, bill.printer as PrinterName, language)
       : [];
-    return { endsAt: me.endsAt, code, bill, documents };
+    const { tills, machine } = context.accounting.query({ name: "places-to-pay" });
+    const payAt = !machine ? "desk" : tills.length > 0 ? "either" : "machine";
+    return { endsAt: me.endsAt, code, bill, documents, payAt, printed: describeVisit(context, me).pages };
   },
 
   "PATCH /api/v1/me/visit": async (context, { me, by, body: { printer } }) => {

@@ -34,12 +34,13 @@ export async function listVisitors(
   const { rows, ...paging } = page;
   return {
     visitors: await mapInTurns(rows, ({ user, left }) => ({ ...describeVisit(context, user), left })),
-    owed: sumBy(all, ({ user, left }) => (user.closed ? Math.max(0, left) : 0)),
+    // Visitors belong to no site or department, so a limited operator cannot know what is owed.
+    ...(!context.scope && { owed: sumBy(all, ({ user, left }) => (user.closed ? Math.max(0, left) : 0)) }),
     ...paging,
   };
 }
 
-function describeVisit(
+export function describeVisit(
   { accounting, books }: PeopleContext,
   { id, login, closed, closedAt, endsAt = 0 }: User,
 ): Omit<VisitorView, "left"> {

@@ -6,7 +6,7 @@ import type { Config } from "../../../config/index.ts";
 import { defined } from "../../domain/defined.ts";
 import type { QueueName, UserId } from "../../domain/ids.ts";
 import type { Queue } from "../../domain/printers/printing.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import { countOf } from "../../domain/access/sign-in-lockout.ts";
 import type { User } from "../../domain/people/user.ts";
 import { maxVisitHours, maxVisits, visitDigits } from "../../domain/people/visit.ts";
@@ -22,7 +22,7 @@ interface VisitsParts extends AttemptParts {
   /**
    * The settings for printing without an account. They are read at each use rather than copied at startup.
    */
-  readonly config: Pick<Config, "visits">;
+  readonly config: Pick<Config, "visits" | "language">;
   readonly random: Random;
 }
 
@@ -113,7 +113,7 @@ export class Visits {
       by: { kind: "user", name: login },
       user,
       login,
-      displayName: say(language, "visit.name"),
+      displayName: say(config.language, "visit.name"),
       language,
     } as const;
     for (let attempt = 0, digits = visitDigits(0); attempt < maxAttempts; attempt++) {
@@ -150,12 +150,23 @@ export class Visits {
   }
 
   /** Says whether an ended visit had this code. Less than one code in a million took more than two attempts. */
-  hadCode({ id, closed }: User, code: string): boolean {
+  hadCode({ id, closed }: Pick<User, "id" | "closed">, code: string): boolean {
     return (
       closed &&
       code.length >= visitDigits(0) &&
       [0, 1].some((attempt) => this.#deriveCode(id, attempt).startsWith(code))
     );
+  }
+
+  /** Refuses a code that is not this visit's, be it open or ended. Wrong codes count like wrong vouchers. */
+  async checkCode(id: UserId, code: string, address: string): Promise<Refusal | undefined> {
+    const outcome = await this.#tries.attempt(
+      [countOf("vouchers", id)],
+      { way: "web", address },
+      () => this.hadCode({ id, closed: true }, code.replace(/\s/g, "")) || undefined,
+    );
+    if (!isRefusal(outcome)) return undefined;
+    return outcome.refused === "sign-in-failed" ? notFound("visit", code) : outcome;
   }
 
   #deriveCode(user: UserId, attempt: number): string {

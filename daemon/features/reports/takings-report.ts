@@ -24,7 +24,11 @@ export async function buildTakingsTable(
     upTo,
     by: "payment",
     bars: [0],
-    notes: [...missing, say(language, "report.takings.note")],
+    notes: [
+      ...missing,
+      say(language, "report.takings.note"),
+      ...(core.scope ? [say(language, "report.takings.limited")] : []),
+    ],
     columns: [
       { head: say(language, "report.takings.where"), kind: "text" },
       { head: say(language, "report.takings"), kind: "money" },

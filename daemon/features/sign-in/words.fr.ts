@@ -48,12 +48,12 @@ export const signIn: Translation<typeof english> = {
     "Impossible de vérifier les cartes de bibliothèque. Réessayez plus tard, ou voyez l'accueil.",
   "refused.patron-blocked":
     "Votre carte de bibliothèque est bloquée. Voyez l'accueil, puis reconnectez-vous.",
-  "refused.patron-needs-pin": "Carte de bibliothèque ? Tapez son PIN. Sinon, revenez.",
+  "refused.patron-needs-pin": "Tapez le PIN de votre carte. Sans carte, vérifiez votre code.",
   "refused.patron-password": "Vous vous connectez avec le PIN de votre carte. Changez-le à la bibliothèque.",
   "refused.patron-taken": "Un autre compte porte ici le numéro de cette carte. Voyez l'accueil.",
   "refused.patron-without-pin": "Aucun PIN ne protège cette carte. Demandez-en un à l'accueil.",
-  "sign-in.library-card":
-    "Avec une carte de bibliothèque, l'identifiant est son numéro et le mot de passe son PIN.",
+  "sign-in.card-number": "Numéro de carte ou identifiant",
+  "sign-in.card-pin": "PIN ou mot de passe",
   "patrons.hint": "Demandez un compte SIP2 à qui gère votre catalogue, comme pour un automate de prêt.",
   "cli.help.library": "Le système de bibliothèque qui vérifie les cartes, par SIP2",
   "cli.help.library.set": "Règle son adresse, le compte et les blocages",

@@ -65,9 +65,12 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     return point ? (point.admit(me) ?? { done: true }) : refuse("copier-unavailable");
   },
 
-  "POST /api/v1/visits/receipt": (context, { body }) => {
+  "POST /api/v1/visits/receipt": async (context, { body, browser }) => {
     const rows = readReceiptKey(context, body.key);
-    const receipt = rows ? buildVisitReceipt(context, rows) : buildWholeReceipt(context, body.key);
+    const receipt = rows
+      ? buildVisitReceipt(context, rows)
+      : await buildWholeReceipt(context, body, browser.address);
+    if (isRefusal(receipt)) return receipt;
     return receipt
       ? { ...receipt, currency: context.currency, zone: context.zone }
       : notFound("receipt", "QR");
@@ -76,7 +79,8 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
   "GET /api/v1/me/visit/receipt": (context, { me }) =>
     me.visit === undefined ? notFound("visit", me.login) : describeOwnReceipt(context, me.id),
 
-  "POST /api/v1/visits/receipt/voucher": (context, { body }) => giveVoucherByKey(context, body.key),
+  "POST /api/v1/visits/receipt/voucher": (context, { body, browser }) =>
+    giveVoucherByKey(context, body, browser.address),
 
   // Kiosks: touch screens beside a printer that run a web page bound to one terminal.
 

@@ -32,7 +32,8 @@ export type { DeviceCondition } from "./terminal-access.ts";
 
 interface TerminalsNeeds
   extends Pick<TerminalsService, "certificates" | "addresses" | "printers" | "deviceBoxes">,
-    Pick<WalkUpParts, "walkUpVisits" | "visits" | "takesPhones" | "ledgerCaughtUp"> {
+    Pick<TerminalsService, "visits">,
+    Pick<WalkUpParts, "walkUpVisits" | "takesPhones" | "ledgerCaughtUp"> {
   readonly printing: Printing;
   readonly signIn: SignIn;
   readonly cardReading: CardReading;
@@ -99,6 +100,7 @@ export async function start(core: StartupCore, needs: TerminalsNeeds): Promise<S
     printers: needs.printers,
     copiers,
     terminals: devices,
+    visits: needs.visits,
     walkUps,
     terminalService: service,
     ...(simulated ? { simulation: createSimulation({ ...core, ...printing, printers: simulated }) } : {}),

@@ -35,6 +35,7 @@ export async function buildKioskView(
     ...(context.config.library.url !== undefined && { libraryCards: true }),
     portal: buildPortalUrl(context, terminal.printers),
     simulated,
+    hasReader: simulated || devices.some(({ kind }) => kind === "reader"),
     hasKeypad: !simulated && devices.some(({ kind, state }) => kind === "keypad" && state === "ready"),
     placesToPay: {
       ...context.accounting.query({ name: "places-to-pay" }),

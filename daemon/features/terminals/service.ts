@@ -4,6 +4,7 @@ import type { ClusterAccess } from "../../boxes/engine.ts";
 import type { Core } from "../../core.ts";
 import type { CopiersService } from "../copiers/index.ts";
 import type { NetworkService } from "../network/index.ts";
+import type { Visits } from "../people/index.ts";
 import type { PrintersService } from "../printers/index.ts";
 import type { PaymentDevices } from "../tills/index.ts";
 import type { Simulation } from "./simulation.ts";
@@ -17,6 +18,7 @@ export interface TerminalsService
   readonly terminals: Terminals;
   /** The way to the devices of the other boxes. Absent at a box that works alone. */
   readonly deviceBoxes?: Pick<ClusterAccess, "peers" | "voters" | "neighbours"> | undefined;
+  readonly visits: Visits;
   readonly walkUps: Pick<WalkUpPoints, "at">;
   /** Absent unless the settings enable simulated devices. */
   readonly simulation?: Simulation;

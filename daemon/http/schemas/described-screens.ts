@@ -144,6 +144,7 @@ const person = {
   coins: coins.exactOptional(),
   cards: optionalFlag,
   slot: coinValues.exactOptional(),
+  visitorLanguage: z.string().exactOptional(),
   takesCoins: z.literal(true).exactOptional(),
   copied: copied.exactOptional(),
 };

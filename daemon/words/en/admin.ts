@@ -122,7 +122,7 @@ export const admin = {
   "admin.screens": "Linked screens",
   "admin.screens.hint": "A tablet or screen next to the printer.",
   "admin.screens.none": "No screen yet.",
-  "admin.screens.since": "Linked on {at}",
+  "admin.screens.since": "Address created {at}",
   "admin.screens.bind": "Link a screen",
   "admin.screens.unbind": "Unlink",
   "admin.screens.address": "Open this address on the screen",

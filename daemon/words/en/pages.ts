@@ -37,6 +37,7 @@ export const pages = {
   "sign-in.title": "Sign in",
   "sign-in.login": "Login",
   "sign-in.password": "Password",
+  "page.reveal": "Show",
   "sign-in.enter": "Sign in",
   "sign-in.hint": "No password yet? Ask at the front desk.",
   "sign-in.add-printer": "Add a printer to this device",

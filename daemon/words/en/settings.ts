@@ -237,7 +237,7 @@ export const settings = {
   },
   "library.url": {
     label: "SIP2 address",
-    what: "With sip2:// instead of sip2s://, PINs travel unencrypted. Empty: off.",
+    what: "Ask your supplier for a sip2s:// address. With sip2://, PINs travel unencrypted.",
   },
   "library.institution": { label: "Institution code", what: "In Koha, the code of your branch." },
   "library.user": { label: "SIP2 account", what: "The box signs in with it." },

@@ -127,7 +127,7 @@ export const admin: Translation<typeof english> = {
   "admin.screens": "Écrans liés",
   "admin.screens.hint": "Une tablette ou un écran à côté de l'imprimante.",
   "admin.screens.none": "Aucun écran pour l'instant.",
-  "admin.screens.since": "Lié le {at}",
+  "admin.screens.since": "Adresse créée le {at}",
   "admin.screens.bind": "Lier un écran",
   "admin.screens.unbind": "Délier",
   "admin.screens.address": "Ouvrez cette adresse sur l'écran",

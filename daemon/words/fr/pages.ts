@@ -39,6 +39,7 @@ export const pages: Translation<typeof english> = {
   "sign-in.title": "Connexion",
   "sign-in.login": "Identifiant",
   "sign-in.password": "Mot de passe",
+  "page.reveal": "Afficher",
   "sign-in.enter": "Se connecter",
   "sign-in.hint": "Pas de mot de passe ? Demandez-le à l'accueil.",
   "sign-in.add-printer": "Ajouter une imprimante à cet appareil",

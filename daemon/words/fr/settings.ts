@@ -324,7 +324,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   },
   "library.url": {
     label: "Adresse SIP2",
-    what: "Avec sip2:// au lieu de sip2s://, les PIN circulent en clair. Vide : désactivé.",
+    what: "Demandez une adresse sip2s:// à votre fournisseur. Avec sip2://, les PIN ne sont pas chiffrés.",
     mustBe: "sip2s://HÔTE:PORT, ou sip2://HÔTE:PORT sans chiffrement",
   },
   "library.institution": {

@@ -104,6 +104,7 @@ test("if no card is dispensed, the terminal says why and refunds in coins and as
   devices.sell(refuse("card-taken"));
   await settle();
   assert.match(text(), /already belongs to someone\..*ABCD-EFGH-JKLM: worth €0\.50/);
+  await settle();
   await key("*");
   assert.deepEqual(acts, ["open u-visit-1", "sell u-visit-1", "give 20000", "close"]);
 });

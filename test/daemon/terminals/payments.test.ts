@@ -5,6 +5,9 @@ import { test } from "node:test";
 import type { PrinterName, UserId } from "../../../daemon/domain/ids.ts";
 import { type Money, money } from "../../../daemon/domain/money/money.ts";
 import { neverCutOff } from "../../../daemon/domain/boxes/offline-status.ts";
+import type { CopierSessionTotals } from "../../../daemon/domain/printers/copier.ts";
+import { returnSentence } from "../../../daemon/words/photocopy-sentences.ts";
+import { say } from "../../../daemon/words/index.ts";
 import { type Refusal, refuse } from "../../../daemon/domain/refusal.ts";
 import { createTerminal, toTerminalKey } from "../../../daemon/terminals/terminal.ts";
 import type { TerminalService } from "../../../daemon/terminals/terminal-service-interface.ts";
@@ -19,6 +22,7 @@ import { terminalName } from "./service-entries.ts";
 class Payments implements Pick<TerminalService, "takeCoins" | "takesCards" | "payByCard" | "cancelCard"> {
   readonly acts: string[] = [];
   change: { readonly code?: string; readonly amount?: Money } = {};
+  hoppersDone: Promise<void> | undefined;
   cards = true;
   coin: (amount: Money) => void = () => undefined;
   #answer: (answer: { done(): Promise<void> } | Refusal) => void = () => undefined;
@@ -30,10 +34,19 @@ class Payments implements Pick<TerminalService, "takeCoins" | "takesCards" | "pa
       givesBack: true,
       giveBack: async (amount) => {
         this.acts.push(`give ${amount}`);
+        await this.hoppersDone;
         return this.change;
       },
       end: () => void this.acts.push("close"),
     };
+  };
+  /** Reports what the copier has counted. There is no copier until it is called. */
+  copied: (totals: CopierSessionTotals) => void = () => undefined;
+  isCopierOpen = false;
+  readonly openCopier: NonNullable<TerminalService["openCopier"]> = (_user, _place, copied) => {
+    this.copied = copied;
+    this.isCopierOpen = true;
+    return { copyFor: () => undefined, payBy: () => undefined, end: () => void (this.isCopierOpen = false) };
   };
   readonly takesCards = (): boolean => this.cards;
   readonly payByCard = (_user: UserId, amount: Money): Promise<{ done(): Promise<void> } | Refusal> => {
@@ -58,7 +71,7 @@ async function setUpTerminal({ guest = false, credit = 0, cards = true } = {}) {
   payments.cards = cards;
   service.price("hall", 800, 800);
   const user = service.user({ login: "hugo", card: "H1", credit: money(credit) });
-  if (guest) service.users.set(user.id, { ...user, visit: "s" });
+  if (guest) service.users.set(user.id, { ...user, visit: "s", language: "es" });
   service.job({ owner: "hugo", title: "essay", pages: "a" });
   const log = { warn: () => undefined, error: () => undefined };
   const terminal = createTerminal({
@@ -149,12 +162,75 @@ test("a visitor without credit beside a slot reads what to insert, and whether c
 });
 
 test("a visitor gets change on leaving, and a voucher code for what cannot be returned in coins", async () => {
-  const { payments, key, text, acts } = await setUpTerminal({ guest: true, credit: 3_000 });
+  const { payments, key, text, acts, settle } = await setUpTerminal({ guest: true, credit: 3_000 });
   payments.coin(money(3_000));
   payments.change = { code: "ABCD-EFGH-JKLM", amount: money(1_000) };
   await key("*");
   assert.deepEqual(acts.at(-1), "give 3000");
   assert.match(text(), /ABCD-EFGH-JKLM: worth €0\.10/);
+  await settle();
   await key("*");
   assert.match(text(), /Hold up your card/);
+});
+
+test("a visitor who asks for their coins and leaves at once keeps the screen until their voucher shows", async () => {
+  const { payments, service, terminal, key, text, settle } = await setUpTerminal({
+    guest: true,
+    credit: 3_000,
+  });
+  const hoppers = Promise.withResolvers<void>();
+  payments.hoppersDone = hoppers.promise;
+  payments.change = { code: "ABCD-EFGH-JKLM", amount: money(1_000) };
+  service.user({ login: "lea", card: "L1" });
+  payments.coin(money(3_000));
+  terminal.giveBack();
+  await key("*");
+  await terminal.card("L1");
+  await settle(90_000);
+  hoppers.resolve();
+  await settle(0);
+  await key("*");
+  assert.equal(terminal.signedIn(), "u-hugo");
+  assert.match(text(), /ABCD-EFGH-JKLM/);
+});
+
+async function printBesideCopier() {
+  const it = await setUpTerminal({ credit: 3_000 });
+  it.payments.copied({ pages: 0, amount: money(0) });
+  await it.key("##");
+  it.service.printing[0]?.end(1);
+  await it.settle(0);
+  return it;
+}
+
+test("the copier closes 18 seconds after the print of a user who walks away", async () => {
+  const { payments, settle } = await printBesideCopier();
+  for (let second = 0; second < 18; second++) {
+    assert.ok(payments.isCopierOpen);
+    payments.copied({ pages: 0, amount: money(0) });
+    await settle(1_000);
+  }
+  assert.equal(payments.isCopierOpen, false);
+});
+
+test("a user who goes on to copy after a print keeps the copier for more than a minute", async () => {
+  const { payments, key, text, settle } = await printBesideCopier();
+  assert.match(text(), /# make copies/);
+  await key("#");
+  await settle(80_000);
+  assert.ok(payments.isCopierOpen);
+});
+
+test("a visitor's screen names the language of their own page", async () => {
+  const { terminal } = await setUpTerminal({ guest: true });
+  assert.partialDeepStrictEqual(terminal.screen(), { visitorLanguage: "es" });
+});
+
+test("the key that leaves promises only the coins that the hoppers can give", () => {
+  const describe = (change: number): string =>
+    returnSentence({ say: (key, ...values) => say("fr", key, ...values), money: String }, change, {
+      taken: [],
+      given: [money(10), money(50)],
+    });
+  assert.deepEqual([70, 75, 5].map(describe), ["Rend 70", "70 + bon", "Bon de 5"]);
 });

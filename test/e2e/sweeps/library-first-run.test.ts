@@ -25,6 +25,7 @@ const patron = { barcode: "21000001", name: "Samir Haddad", pin: "1789" };
 function countActs({ page, picture, assertAccessible }: Window) {
   const hand = {
     page,
+    picture,
     acts: 0,
     async act(done: Promise<unknown>): Promise<void> {
       await done;
@@ -107,10 +108,10 @@ async function photocopy({ page, press, see }: Hand, box: TestBox, module: FakeI
   await page.getByText("7 pages").waitFor();
 }
 
-async function sendFromHome({ page, act, fill, press }: Hand, address: string): Promise<void> {
+async function sendFromHome({ page, act, fill, press, show }: Hand, address: string): Promise<void> {
   await act(page.goto(address));
-  await fill("Identifiant", patron.barcode);
-  await fill("Mot de passe", patron.pin);
+  await fill("Numéro de carte", patron.barcode);
+  await fill("PIN", patron.pin);
   await press("Se connecter");
   const buffer = Buffer.from(buildDemoPdf([{ heading: "CV", lines: [] }]));
   await act(
@@ -120,6 +121,7 @@ async function sendFromHome({ page, act, fill, press }: Hand, address: string): 
       .setInputFiles({ name: "CV.pdf", mimeType: "application/pdf", buffer }),
   );
   await page.getByText(/borne de paiement/).waitFor();
+  await show("sent");
 }
 
 async function typeDigits(page: Page, digits: string): Promise<void> {
@@ -193,6 +195,10 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   await tablet.page.getByRole("button", { name: "Quitter" }).click();
   await release(tablet, box);
   await waitUntil("the patron's page", () => printer.paper.length === 1);
+  await tablet.page.getByText("Quittez pour fermer le copieur.").waitFor();
+  await tablet.picture("library-printed");
+  await tablet.page.setViewportSize({ width: 480, height: 320 });
+  await tablet.picture("library-printed-480");
   t.diagnostic(
     `${librarian.acts} acts of the librarian, ${home.acts} at home, ${tablet.acts} at the terminal`,
   );
@@ -200,7 +206,8 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
 
   await page.goto(new URL("/admin/reports/takings", box.ready.http).href);
   await page.getByRole("row", { name: /Monnayeur.*Espèces 0,55\s€ 1,05\s€ 0,50\s€ 2/ }).waitFor();
-  await tablet.press(/^Quitter/);
-  await tablet.page.getByRole("button", { name: /^Photocopier/ }).waitFor();
+  // The patron walks away, and the terminal closes the copier by itself.
+  await tablet.page.getByRole("button", { name: /^Photocopier/ }).waitFor({ timeout: 40_000 });
+  await tablet.picture("library-idle");
   await assertStepNeedsCoins(box);
 });

@@ -56,9 +56,9 @@ async function photocopy(site: Site, after: (step: Step) => Promise<void>): Prom
   if (/Credit left/.test(await waitForScreen(site.box, /Credit left|change/))) await pressKeys(site.box, "*");
   await waitUntil("the first coin of change", () => machine.hopper.given > before);
   await after("pay-out");
-  await waitForScreen(site.box, /Receipt no/);
+  await waitForScreen(site.box, /Receipt, ref/);
   await after("receipt");
-  const receipt = await waitForScreen(site.box, /Receipt no\. \d+ 6 pages €0\.90/);
+  const receipt = await waitForScreen(site.box, /Receipt, ref\. \d+ 6 pages €0\.90/);
   assert.equal(module.isOpen(), false);
   await systemClock.sleep(1_000);
   await pressKeys(site.box, "*");

@@ -44,7 +44,7 @@ test("an observer gives a visitor their change and receipt, and says why it sell
   await waitUntil("the copier", () => module.isOpen());
   module.pulse(6);
   await pressKeys(observer, "*");
-  const receipt = await waitForScreen(observer, /Receipt no|could not be given/);
+  const receipt = await waitForScreen(observer, /Receipt, ref|could not be given/);
   assert.match(receipt, /Voucher €0\.02 \S+ Your change €0\.90 .* 6 pages €1\.08/, observer.log());
   assert.equal((await voter.quoin("ledger", "verify"))["ok"], true);
 

@@ -76,7 +76,7 @@ async function copyWithCoins({ box, module, kiosk, phone, shows, scan }: Library
   await waitForScreen(box, /Credit left €1\.10/);
   await shows(/Lancez vos copies/, "credit");
   await kiosk.press(/Quitter/);
-  await waitForScreen(box, /Your change €1\.10 Receipt no\. \d+ 6 pages €0\.90/);
+  await waitForScreen(box, /Your change €1\.10 Receipt, ref\. \d+ 6 pages €0\.90/);
   const link = await scan();
   await shows(/Reprenez votre monnaie/, "receipt");
   await phone.page.goto(link);

@@ -227,6 +227,14 @@ test(
     await press(/Imprimer 30 pages/);
     await open("kiosk.field.type");
     await check("keyboard", /^w$/, sizes.slice(1));
+    const small = await openKioskScreen(t, box, { size: { width: 480, height: 320 }, language: "fr" });
+    const keys = await small.page.locator("[data-key=leave]").boundingBox();
+    await small.pick(say("fr", "kiosk.field.type"));
+    await small.press("s…9");
+    await small.press(/^7$/);
+    await small.picture("frame-keyboard-480");
+    assert.deepEqual(await small.page.locator("[data-key=leave]").boundingBox(), keys);
+    problems.push(...(await small.page.evaluate<string[]>(strayButtons)));
     await press(/^w$/);
     await press("Saisir");
     await until("the answer", async () => {

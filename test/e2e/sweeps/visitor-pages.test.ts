@@ -74,7 +74,8 @@ test("a visitor who paid at the till and never printed is owed the money until t
   await desk.page.getByRole("button", { name: /Encaisser 0,05/ }).click();
   await show(visitor, /Obtenir le reçu/, "paid");
   await page.getByRole("link", { name: "Obtenir le reçu" }).click();
-  await show(visitor, /^Payé0,05/, "receipt");
+  await show(visitor, /payé0,05/, "receipt");
+  await page.getByRole("heading", { name: "Reçu n° desk-1" }).waitFor();
 
   const list = (search = "") => box.client.call("GET /api/v1/visitors", { query: { search } });
   const [{ login } = assert.fail("no visitor")] = (await list()).visitors;
@@ -97,13 +98,23 @@ test("a visitor who paid at the till and never printed is owed the money until t
   await page.goto(link);
   await show(visitor, /Il reste de l'argent/, "ended");
   await page.getByRole("link", { name: "Recevoir un bon" }).click();
+  await page.getByLabel("Votre code").fill("123");
+  await page.keyboard.press("Enter");
+  await show(visitor, /pas le code de cette visite/, "wrong-code");
+  await page.getByLabel("Votre code").fill(code);
   await page.getByRole("button", { name: "Recevoir un bon" }).click();
   const voucher = (await page.getByText(/^(\w{4}-){2}\w{4}$/).textContent()) ?? "";
   await page.reload();
+  await page.getByLabel("Votre code").fill(code);
+  assert.equal(await page.getByText(voucher).count(), 0);
+  await page.getByRole("button", { name: "Voir mes bons" }).click();
   await show(visitor, new RegExp(voucher), "voucher");
   assert.equal((await list()).owed, 0);
   const key = new URL(page.url()).hash.slice(1);
-  await assert.rejects(box.client.call("POST /api/v1/visits/receipt/voucher", { body: { key } }));
+  await assert.rejects(box.client.call("POST /api/v1/visits/receipt/voucher", { body: { key, code } }));
   await assert.rejects(box.client.call("POST /api/v1/visits/receipt", { body: { key: `${key}x` } }));
+  await page.getByRole("button", { name: "Quitter cet appareil" }).click();
+  await page.getByText("3 quai du Lavoir").waitFor();
+  assert.ok(!(await page.evaluate<string>("location.href + JSON.stringify(localStorage)")).includes(key));
   assert.equal((await box.client.call("GET /api/v1/ledger/verification", {})).ok, true);
 });

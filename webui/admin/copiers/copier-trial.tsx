@@ -1,7 +1,6 @@
 // Guided test of a copier. The operator makes black copies, a colour copy, a scan and an A3 copy, and sees
 // what was counted. The last step tests that the copier can be locked.
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
-import { IconCopy, IconLock } from "@tabler/icons-react";
 import { useEffect } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
 import { type ComparedPart, comparedParts, describeTrial } from "../../../daemon/words/copier-trial.ts";
@@ -40,16 +39,7 @@ export function CopierTrial({ copier, startsAtOnce }: Props) {
       isCounted && (trial[part] || (part === "a3" && isWired) || counters[featureByPart[part]] !== "unknown"),
   );
   const renderButton = (part: Part, label: string, isDone: boolean) => (
-    <Button
-      key={part}
-      variant={isDone ? "default" : "filled"}
-      leftSection={
-        part === "stopped" ? <IconLock size={18} aria-hidden /> : <IconCopy size={18} aria-hidden />
-      }
-      loading={running === part}
-      disabled={running !== undefined && running !== part}
-      onClick={() => run.mutate(part)}
-    >
+    <Button key={part} variant={isDone ? "default" : "filled"} onClick={() => run.mutate(part)}>
       {label}
     </Button>
   );
@@ -66,17 +56,22 @@ export function CopierTrial({ copier, startsAtOnce }: Props) {
       {run.isSuccess && run.variables === "stopped" && !run.data.trial?.locked && (
         <ErrorAlert>{say("admin.copier.lock.wrong")}</ErrorAlert>
       )}
-      <Group gap="xs">
-        {renderButton("counted", say("admin.copier.trial.start"), isCounted)}
-        {extraParts.map((part) =>
-          renderButton(part, say(`copier.trial.start.${part}`), startsAtOnce || trial?.[part] !== undefined),
-        )}
-        {isCounted && isWired && renderButton("stopped", say("admin.copier.lock"), trial.locked === true)}
-      </Group>
-      {running && (
+      {running ? (
         <Alert role="status">
           {say(running === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${running}`)}
         </Alert>
+      ) : (
+        <Group gap="xs">
+          {renderButton("counted", say("admin.copier.trial.start"), isCounted)}
+          {extraParts.map((part) =>
+            renderButton(
+              part,
+              say(`copier.trial.start.${part}`),
+              startsAtOnce || trial?.[part] !== undefined,
+            ),
+          )}
+          {isCounted && isWired && renderButton("stopped", say("admin.copier.lock"), trial.locked === true)}
+        </Group>
       )}
       <ProblemNotice error={run.error} />
     </Stack>

@@ -2,7 +2,7 @@
 import { Button, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { useAction } from "../../shared/actions.ts";
+import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -23,7 +23,12 @@ export function PatronsStep({ isDone, next, back }: StepProps) {
   const { data: view, error } = useQuery(settingsQuery);
   // A new key empties the form's edits, after they were saved or given up.
   const [round, setRound] = useState(0);
-  const trial = useAction(testIfSetUp, (test) => (test?.passed ? next() : setRound(round + 1)));
+  const toast = useToast();
+  const trial = useAction(testIfSetUp, (test) => {
+    if (!test?.passed) return setRound(round + 1);
+    toast({ sentence: test.sentence });
+    next();
+  });
   return (
     <WizardStep
       title={say("first-run.patrons")}

@@ -110,16 +110,18 @@ function CopyPoint({ printer: { name, uri, color = false }, terminal, copier }: 
         <FormFoot label={say("first-run.photocopy.install")} />
       </Form>
     );
+  const isPayable = terminal.devices.some(({ payment, state }) => payment && state === "ready");
   const isLocked = copier.control === "locked";
   return (
     <SimpleGrid cols={{ base: 1, md: 2 }} spacing="xl">
-      <Stack gap={0} mt="xl">
+      <Stack gap="xs">
         <CopierTrial copier={copier} startsAtOnce={!install.isIdle} />
         <Anchor component="button" ta="left" onClick={() => setCorrecting(true)} size="sm">
           {say("first-run.photocopy.copier.change")}
         </Anchor>
-        {!terminal.devices.some(({ payment }) => payment) && <ProblemNotice error={install.error} />}
-        {isLocked && <TerminalDevices terminal={terminal} />}
+        {!isPayable && <ProblemNotice error={install.error} />}
+        {isLocked && isPayable && <Text>{say("first-run.photocopy.payable")}</Text>}
+        {isLocked && !isPayable && <TerminalDevices terminal={terminal} />}
       </Stack>
       {isLocked && <TerminalScreens terminal={terminal} bindsAtOnce />}
     </SimpleGrid>

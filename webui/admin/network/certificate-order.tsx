@@ -1,12 +1,12 @@
 // Orders a certificate at an ACME server: the form, and the progress of the order.
 import { useComputerCheck } from "./stopped-computers.tsx";
-import { Group, Loader, PasswordInput, Text, Textarea, TextInput } from "@mantine/core";
+import { Group, Loader, Text, Textarea, TextInput } from "@mantine/core";
 import type { CertificateView } from "../../../daemon/features/network/routes/certificate.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ActionButton } from "../../shared/buttons.tsx";
 import { CheckboxField } from "../../shared/choices.tsx";
 import { useFields } from "../../shared/fields.ts";
-import { Form, FormFoot } from "../../shared/form.tsx";
+import { Form, FormFoot, PasswordField } from "../../shared/form.tsx";
 import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { splitList } from "../parts/split-list.ts";
@@ -102,10 +102,11 @@ function AcmeOrderForm({ acme, names }: { readonly acme: Acme; readonly names: r
         {...bindField("email")}
       />
       <TextInput label={say("admin.certificate.order.key")} {...bindField("keyId")} />
-      <PasswordInput
+      <PasswordField
         label={say("admin.certificate.order.hmac")}
         {...(acme?.keyId === undefined ? {} : { description: say("admin.certificate.order.hmac.kept") })}
-        {...bindField("hmac")}
+        {...form.bind("hmac")}
+        autoComplete="off"
       />
       <Textarea
         label={say("admin.certificate.order.root")}

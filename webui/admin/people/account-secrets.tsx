@@ -105,7 +105,7 @@ function SecretFact({ user, kind }: Props & { readonly kind: SecretKind }) {
             value={secret}
             change={change}
             maxLength={newPasswordProps.maxLength}
-            visibilityToggleButtonProps={{ "aria-label": say("admin.secrets.look"), tabIndex: 0 }}
+            visibilityToggleButtonProps={{ tabIndex: 0 }}
           />
         ) : (
           <TextField

@@ -76,7 +76,7 @@ export function VisitorsPage() {
         columns={buildColumns}
         rows={data?.pages.flatMap(({ visitors }) => visitors)}
         keyOf={({ id }) => id}
-        empty={{ title: say("visitors.none"), hint: null }}
+        empty={{ title: say(owed === undefined ? "visitors.hidden" : "visitors.none"), hint: null }}
         partial={{
           all: async () => (await fetchAllPages(fetchPage)).flatMap(({ visitors }) => visitors),
           more: hasNextPage ? () => void fetchNextPage() : undefined,

@@ -1,7 +1,6 @@
 // Lists the screens paired with a terminal. The pairing URL is shown only once, because any browser that
 // opens it acts as that terminal.
 import { Alert, Box, Button, Group, Skeleton, Stack, Text } from "@mantine/core";
-import { IconDeviceTablet } from "@tabler/icons-react";
 import { useEffect } from "react";
 import Code from "../../shared/qr-code.tsx";
 import { useApiAction } from "../../shared/actions.ts";
@@ -45,12 +44,7 @@ export function TerminalScreens({ terminal, bindsAtOnce }: Props) {
         </Group>
       ))}
       {bind.data && (
-        <Alert
-          color="teal"
-          icon={<IconDeviceTablet aria-hidden />}
-          title={say("admin.screens.address")}
-          role="status"
-        >
+        <Alert color="teal" title={say("admin.screens.address")} role="status">
           <Stack gap="xs">
             <Text size="sm">{say("admin.screens.address.hint")}</Text>
             <Box w={144} h={144} bg="white">

@@ -234,7 +234,7 @@ function AmountForm({ till, person, done }: Omit<CustomerPanelProps, "back">) {
       body: { login: person.login, amount: paidAmount, form: paidBy },
     }),
     ({ receipt, balance, alone, deferred }, paidAmount) => {
-      const message = say("till.paid", {
+      const message = say(person.visit ? "till.paid.visitor" : "till.paid", {
         name: person.name,
         amount: money(paidAmount),
         balance: money(balance),

@@ -208,7 +208,11 @@ export const myJobRoutes = defineRoutes("me", {
     permission: "account-or-visit",
     params,
     query: z.strictObject({ printer: printerName }),
-    answer: z.object({ ways: z.array(wayView) }),
+    answer: z.object({
+      ways: z.array(wayView),
+      /** How long a document is kept after it was sent. */
+      keepHours: z.number(),
+    }),
   },
   "GET /api/v1/me/jobs/{job}/picture": {
     summary: {

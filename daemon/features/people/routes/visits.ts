@@ -69,6 +69,8 @@ const visitView = z.object({
   code: z.string(),
   bill: visitBill,
   documents: z.array(visitDocument),
+  printed: z.int().meta(note("The pages that have come out", "Les pages déjà sorties")),
+  payAt: z.enum(["desk", "machine", "either"]).meta(note("Where to pay on the spot", "Où payer sur place")),
 });
 export type VisitView = z.output<typeof visitView>;
 
@@ -97,9 +99,14 @@ export const visitRoutes = defineRoutes("session", {
     query: z.strictObject(listQuery(["endsAt", "left"], "-left")),
     answer: z.object({
       visitors: z.array(visitorView),
-      owed: moneyOut.meta(
-        note("What is left of all ended visits", "Ce qui reste de toutes les visites finies"),
-      ),
+      owed: moneyOut
+        .exactOptional()
+        .meta(
+          note(
+            "What is left of all ended visits. Absent for a limited role, which sees no visitor",
+            "Ce qui reste de toutes les visites finies. Absent pour un rôle limité, qui ne voit aucun visiteur",
+          ),
+        ),
       ...pageView,
     }),
   },

@@ -85,7 +85,6 @@ export const accounts = {
   "admin.secrets.card.give": "Add",
   "admin.secrets.code": "Code instead of the card",
   "admin.secrets.pin": "PIN asked after the card or code",
-  "admin.secrets.look": "Show",
 
   "admin.close": "Close this account",
   "admin.close.cards": "Cards, code, PIN and password will stop working.",

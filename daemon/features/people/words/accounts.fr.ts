@@ -88,7 +88,6 @@ export const accounts: Translation<typeof english> = {
   "admin.secrets.card.give": "Ajouter",
   "admin.secrets.code": "Code à la place de la carte",
   "admin.secrets.pin": "PIN demandé après la carte ou le code",
-  "admin.secrets.look": "Afficher",
 
   "admin.close": "Fermer ce compte",
   "admin.close.cards": "Cartes, code, PIN et mot de passe ne marcheront plus.",

@@ -163,6 +163,7 @@ export const reports = {
   "report.takings.payouts": "Refunded without a till",
   "report.takings.none": "No payments in this period.",
   "report.takings.note": "Excludes voucher sales, free credit and till differences.",
+  "report.takings.limited": "Outside your sites' tills, only payments by your own people count.",
   "report.transactions": "Movements of money",
   "report.statement": "Statement",
   "report.others": { one: "{n} other", other: "{n} others" },

@@ -169,6 +169,8 @@ export const reports: Translation<typeof english> = {
   "report.takings.payouts": "Remboursé hors caisse",
   "report.takings.none": "Aucun paiement sur cette période.",
   "report.takings.note": "Hors ventes de bons, crédit offert et écarts de caisse.",
+  "report.takings.limited":
+    "Hors des caisses de vos sites, seuls comptent les paiements des personnes de votre périmètre.",
   "report.transactions": "Mouvements d'argent",
   "report.statement": "Relevé",
   "report.others": { one: "{n} autre", other: "{n} autres" },

@@ -67,6 +67,8 @@ export const kioskView = z
     simulated: z.boolean(),
     /** A real keypad is plugged in, so the page shows which key does the same as each button. */
     hasKeypad: z.boolean(),
+    /** Without a card reader, the page asks nobody to show a card. */
+    hasReader: z.boolean(),
     /** Where people add credit: at these tills, in the portal, and with coins at this terminal. */
     placesToPay: z.object({ tills: z.array(z.string()).readonly(), online: z.boolean(), coins: z.boolean() }),
   })

@@ -8,6 +8,8 @@ const ticket = z.strictObject({
   ticket: z.string().max(200).meta(note("From the QR code on the terminal", "Tiré du code QR du terminal")),
 });
 
+const visitCode = z.string().max(32).meta(note("The code of the visit", "Le code de la visite"));
+
 export const walkUpRoutes = defineRoutes("me", {
   "GET /api/v1/me/visit/copier": {
     summary: {
@@ -44,7 +46,7 @@ export const walkUpRoutes = defineRoutes("me", {
     who: "anyone",
     permission: "none",
     ...usualSafeguards,
-    body: z.strictObject({ key: z.string().max(200) }),
+    body: z.strictObject({ key: z.string().max(200), code: visitCode.exactOptional() }),
     answer: visitReceipt.extend({
       at: time,
       issuer: z.string().exactOptional(),
@@ -52,7 +54,20 @@ export const walkUpRoutes = defineRoutes("me", {
       zone: z.string(),
       vat: z.array(z.object({ permille: z.int(), net: moneyOut, amount: moneyOut })),
       visit: z
-        .object({ paid: moneyOut, left: moneyOut, ended: z.boolean() })
+        .object({
+          paid: moneyOut,
+          left: moneyOut,
+          ended: z.boolean(),
+          vouchers: z
+            .array(z.object({ code: z.string().exactOptional(), amount: moneyOut }))
+            .meta(note("Their codes need the visit's code", "Leurs codes exigent le code de la visite")),
+          deskReceipts: z.array(z.string()),
+          givesVoucher: z
+            .boolean()
+            .meta(
+              note("False where only the desk returns the rest", "Faux là où seul l'accueil rend le reste"),
+            ),
+        })
         .exactOptional()
         .meta(note("On the receipt of a whole visit", "Sur le reçu de toute une visite")),
     }),
@@ -75,7 +90,7 @@ export const walkUpRoutes = defineRoutes("me", {
     who: "anyone",
     permission: "none",
     ...usualSafeguards,
-    body: z.strictObject({ key: z.string().max(200) }),
+    body: z.strictObject({ key: z.string().max(200), code: visitCode }),
     answer: z.object({ code: z.string(), amount: moneyOut }),
   },
 });

@@ -28,20 +28,11 @@ export function buildVisitReceipt(
   const last = rows[count - 1];
   const number = last && parts.books.entry(last.id)?.seq;
   if (!last || number === undefined) return undefined;
-  const debitOf = (some: readonly MoneyRow[]): Money =>
-    money(
-      0 -
-        totalAmount(some.flatMap(({ legs }) => legs.filter(({ account }) => account === userAccount(user)))),
-    );
   const charges = rows.filter(({ kind }) => kind === "charge");
   const change = rows.slice(changeFrom);
   // Coins that a hopper did not give are credited again, under the pay-out's id with this ending.
   const coins = change.filter((row) => row.till?.act === "paid-out" || commandOf(row).endsWith(".rest"));
-  const voucherRow = change.findLast((row) => row.voucher !== undefined && debitOf([row]) > 0);
-  const voucher = voucherRow && {
-    code: formatVoucherCode(deriveLeftoverVoucherCode(parts.secrets, commandOf(voucherRow))),
-    amount: debitOf([voucherRow]),
-  };
+  const voucher = listVouchers(parts, user, change).at(-1);
   return {
     number,
     at: last.at,
@@ -49,11 +40,25 @@ export function buildVisitReceipt(
       charges.flatMap(({ lines = [] }) => lines),
       ({ impressions }) => impressions,
     ),
-    total: debitOf(charges),
+    total: sumDebits(user, charges),
     vat: [...mergeVat(charges.flatMap((row) => listVat(row)))],
-    returned: debitOf(coins),
+    returned: sumDebits(user, coins),
     ...defined({ voucher, issuer: parts.accounting.query({ name: "issuer", box: last.box, at: last.at }) }),
   };
 }
+
+const sumDebits = (user: UserId, rows: readonly MoneyRow[]): Money =>
+  money(
+    0 - totalAmount(rows.flatMap(({ legs }) => legs.filter(({ account }) => account === userAccount(user)))),
+  );
+
+/** Lists the vouchers that a visitor was given in these rows. */
+export const listVouchers = ({ secrets }: ReceiptParts, user: UserId, rows: readonly MoneyRow[]) =>
+  rows
+    .filter((row) => row.voucher !== undefined && sumDebits(user, [row]) > 0)
+    .map((row) => ({
+      code: formatVoucherCode(deriveLeftoverVoucherCode(secrets, commandOf(row))),
+      amount: sumDebits(user, [row]),
+    }));
 
 const commandOf = ({ id }: MoneyRow): string => id.slice(0, id.lastIndexOf("/"));

@@ -1,5 +1,5 @@
-// The receipt of a whole visit. Only the visitor's own browser gets its key, which outlasts their session and then
-// turns their unused money into a voucher. Until they ask, that money stays listed as owed.
+// The receipt of a whole visit. Its key outlasts the visitor's session, perhaps in a shared browser, so all that is
+// worth money also takes the visit's code: reading its vouchers, and turning the unused rest into one.
 import type { Core } from "../../../core.ts";
 import { type CommandId, userAccount, type UserId } from "../../../domain/ids.ts";
 import { listVat, mergeVat } from "../../../domain/money/vat.ts";
@@ -8,8 +8,9 @@ import { notFound } from "../../../domain/refusal.ts";
 import { totalAmount } from "../../../domain/sum.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import { giveRestAsVoucher } from "../../people/index.ts";
+import type { TerminalsContext } from "../service.ts";
 import { createVisitKey, readVisitKey } from "./links.ts";
-import { buildVisitReceipt, listVisitRows } from "./receipt.ts";
+import { buildVisitReceipt, listVisitRows, listVouchers } from "./receipt.ts";
 
 const ownCreditOf = ({ accounting }: Core, user: UserId): number =>
   accounting.query({ name: "user-credit", user })?.own ?? 0;
@@ -19,11 +20,17 @@ export const describeOwnReceipt = (core: Core, user: UserId) => ({
   exists: ownCreditOf(core, user) > 0 || listVisitRows(core, user).length > 0,
 });
 
-export function buildWholeReceipt(core: Core, key: string) {
+export async function buildWholeReceipt(
+  core: TerminalsContext,
+  { key, code }: { readonly key: string; readonly code?: string },
+  address: string,
+) {
   const user = readVisitKey(core, key);
   const visitor = user && core.accounting.query({ name: "user", id: user });
   // A visitor who has bought a card has an account, which this key does not open.
   if (!user || (visitor && visitor.visit === undefined)) return undefined;
+  const refusal = code === undefined ? undefined : await core.visits.checkCode(user, code, address);
+  if (refusal) return refusal;
   const rows = listVisitRows(core, user);
   const receipt = buildVisitReceipt(core, { user, changeFrom: 0, count: rows.length });
   if (!receipt) return undefined;
@@ -35,17 +42,40 @@ export function buildWholeReceipt(core: Core, key: string) {
         .flatMap(({ legs }) => legs.filter(({ account }) => account === userAccount(user))),
     );
   const ended = !visitor || !isUserActive(visitor, core.clock.now());
+  const { voucher: _last, ...figures } = receipt;
   return {
-    ...receipt,
+    ...figures,
     total: receipt.total - sumOf("refund"),
     vat: [...mergeVat(rows.flatMap((row) => listVat(row)))],
-    visit: { paid: sumOf("top-up"), left: ownCreditOf(core, user), ended },
+    visit: {
+      paid: sumOf("top-up"),
+      left: ownCreditOf(core, user),
+      ended,
+      vouchers: listVouchers(core, user, rows).map((each) =>
+        code === undefined ? { amount: each.amount } : each,
+      ),
+      deskReceipts: rows.flatMap(({ kind, till }) =>
+        kind === "top-up" &&
+        till?.receipt &&
+        !core.accounting.query({ name: "till", till: till.name })?.till.automatic
+          ? [till.receipt]
+          : [],
+      ),
+      // An observer has no session to show for an ended visit, so the voters would refuse its voucher.
+      givesVoucher: core.accounting.query({ name: "box", id: core.box })?.role !== "observer",
+    },
   };
 }
 
-export function giveVoucherByKey(core: Core, key: string) {
+export async function giveVoucherByKey(
+  core: TerminalsContext,
+  { key, code }: { readonly key: string; readonly code: string },
+  address: string,
+) {
   const user = readVisitKey(core, key);
   if (!user) return notFound("receipt", "QR");
+  const refusal = await core.visits.checkCode(user, code, address);
+  if (refusal) return refusal;
   const id = `rest.${uuidv7(core.clock.now(), core.random)}` as CommandId;
   return giveRestAsVoucher(core, user, { kind: "box", name: core.box }, id);
 }

@@ -99,6 +99,7 @@ export const kiosk = {
   "kiosk.result.not": "Not everything was printed",
   "kiosk.result.pages": { one: "{n} page printed", other: "{n} pages printed" },
   "kiosk.result.list": "See the list",
+  "kiosk.result.leave": "Leave to close the copier.",
 
   "kiosk.countdown": { one: "Signing out in {n} second", other: "Signing out in {n} seconds" },
   "kiosk.countdown.there": "Still there?",

@@ -102,6 +102,7 @@ export const kiosk: Translation<typeof english> = {
   "kiosk.result.not": "Tout n'a pas été imprimé",
   "kiosk.result.pages": { one: "{n} page imprimée", other: "{n} pages imprimées" },
   "kiosk.result.list": "Voir la liste",
+  "kiosk.result.leave": "Quittez pour fermer le copieur.",
 
   "kiosk.countdown": { one: "Déconnexion dans {n} seconde", other: "Déconnexion dans {n} secondes" },
   "kiosk.countdown.there": "Toujours là ?",

@@ -5,9 +5,10 @@ import { type CoinTrial, takeTrialCoin } from "./coin-trial.ts";
 import { join } from "node:path";
 import type { Accounting } from "../../../accounting.ts";
 import type { Core } from "../../../core.ts";
-import type { TerminalName, TillName, UserId } from "../../../domain/ids.ts";
+import type { TerminalName, UserId } from "../../../domain/ids.ts";
 import type { Actor } from "../../../domain/money/ledger.ts";
 import type { Money } from "../../../domain/money/money.ts";
+import { tillOf } from "../../../domain/money/till.ts";
 import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
@@ -53,13 +54,6 @@ interface TerminalDevice<T> {
   /** A removed device serves nobody, but still books the money that it took. */
   isRemoved?: true;
 }
-
-/** Till names are kept short because they are printed on receipts. */
-const maxTillNameLength = 32;
-
-/** The name of the till shared by a terminal's payment devices. */
-const tillOf = (terminal: TerminalName): TillName =>
-  `coins-${terminal}`.slice(0, maxTillNameLength) as TillName;
 
 export class PaymentDevices {
   readonly #cash = new Map<string, TerminalDevice<CashPoint>>();

@@ -41,6 +41,7 @@ export const cashDesk = {
   },
   "till.nobody": "Nobody has this card or name.",
   "till.paid": "Receipt {receipt}: {amount} added for {name}. Credit now: {balance}.",
+  "till.paid.visitor": "Receipt {receipt}: {amount} taken. The visitor now types their code at the printer.",
   "till.credit": "Credit: {amount}",
   "till.other": "Someone else",
   "till.form": "Paid by",

@@ -44,6 +44,8 @@ export const cashDesk: Translation<typeof english> = {
   },
   "till.nobody": "Personne n'a cette carte ou ce nom.",
   "till.paid": "Reçu {receipt} : {amount} ajoutés pour {name}. Crédit : {balance}.",
+  "till.paid.visitor":
+    "Reçu {receipt} : {amount} encaissés. Le visiteur tape maintenant son code à l'imprimante.",
   "till.credit": "Crédit : {amount}",
   "till.other": "Autre personne",
   "till.form": "Payé par",

@@ -17,6 +17,7 @@ export const coins = {
   "kiosk.change": "Your change: {amount}",
   "kiosk.change.hint": "Write this code down. It works at the desk and for your next print.",
   "kiosk.coins.return": "Give my coins back",
+  "kiosk.coins.return.short": "Return",
   "kiosk.simulation.coins": "Coins",
   "coins.acceptors": "Coin acceptors",
   "coins.count": "Empty and count",

@@ -21,6 +21,7 @@ export const coins: Translation<typeof english> = {
   "kiosk.change": "Votre monnaie : {amount}",
   "kiosk.change.hint": "Notez ce code. Il sert à l'accueil ou pour votre prochaine impression.",
   "kiosk.coins.return": "Rendre mes pièces",
+  "kiosk.coins.return.short": "Rendre",
   "kiosk.simulation.coins": "Pièces",
   "coins.acceptors": "Monnayeurs",
   "coins.count": "Vider et compter",

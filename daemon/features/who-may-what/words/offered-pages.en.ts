@@ -21,7 +21,7 @@ export const offeredPages = {
   "offer.accept": "Accept · Offered",
   "offer.column": "Offered",
   "portal.offered.refuse": "You have {left} left.",
-  "portal.offered.credit": "You have {left} left. After that, your credit pays ({credit}).",
+  "portal.offered.credit": "You have {left} left. After that, you pay. Your credit: {credit}.",
   "portal.payer.budget": "{name} budget",
   "portal.payer.establishment": "Your printing",
   "portal.payer.free": "Free",

@@ -26,7 +26,7 @@ export const offeredPages: Translation<typeof english> = {
   "offer.accept": "Accepter · Offert",
   "offer.column": "Offert",
   "portal.offered.refuse": "Il vous reste {left}.",
-  "portal.offered.credit": "Il vous reste {left}. Au-delà, votre crédit paie ({credit}).",
+  "portal.offered.credit": "Il vous reste {left}. Au-delà, c'est payant. Votre crédit : {credit}.",
   "portal.payer.budget": "Budget {name}",
   "portal.payer.establishment": "Vos impressions",
   "portal.payer.free": "Offertes",

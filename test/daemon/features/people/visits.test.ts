@@ -309,3 +309,36 @@ test("one long visit cannot fill the room that all visitors share", async () => 
   assert.match(await (await send()).text(), /spool-quota-reached/);
   assert.equal((await must(phone, "GET /me/jobs")).jobs.length, 1);
 });
+
+test("the key that a shared browser keeps shows and gives no voucher without the visit's code", async () => {
+  await using it = await startFurnishedApi();
+  it.box.config.visits = forADay;
+  const phone = await visitAt(it);
+  const { code } = await must(phone, "GET /me/visit");
+  const { key } = await must(phone, "GET /me/visit/receipt");
+  const { id: user, login } = userOf(it, code);
+  const pay = (amount: number) =>
+    it.box.world.must({
+      name: "top-up",
+      by,
+      id: `paid-${amount}` as CommandId,
+      user,
+      amount: money(amount),
+      reason: "desk",
+    });
+  const ask = (path: string, more = {}) =>
+    requestApi({ url: phone.url }, "POST", `/api/v1/visits/${path}`, { body: { key, ...more } });
+  pay(1_000);
+  const first = (await ask("receipt/voucher", { code })).json;
+  pay(2_000);
+  await must(it.socket, `DELETE /users/${login}`);
+  const { text, json } = await ask("receipt");
+  assert.partialDeepStrictEqual(json.visit, { ended: true, left: 2_000, vouchers: [{ amount: 1_000 }] });
+  assert.ok(!text.includes(first.code));
+  assert.equal((await ask("receipt/voucher")).status, 400);
+  assert.equal((await ask("receipt/voucher", { code: "" })).status, 404);
+  const second = (await ask("receipt/voucher", { code })).json;
+  assert.deepEqual((await ask("receipt", { code })).json.visit.vouchers, [first, second]);
+  for (const wrong of "abcd") assert.equal((await ask("receipt", { code: wrong.repeat(6) })).status, 404);
+  assert.equal((await ask("receipt", { code })).json.code, "locked");
+});

@@ -25,7 +25,7 @@ test("2.00 in and six copies at 0.15 give 1.10 back and a receipt, in two touche
   // The visitor leaves before the box has seen the last two pages.
   copy(2);
   await press("*");
-  await shows(/Your change €1\.10 Receipt no\. \d+ 6 pages €0\.90/);
+  await shows(/Your change €1\.10 Receipt, ref\. \d+ 6 pages €0\.90/);
   assert.deepEqual([machine.given * 5, machine.isOpen], [110, false]);
   const screen = running().terminal.screen();
   const key = (screen.state === "receipt" && screen.ending?.receipt?.link.split("#")[1]) || "";
@@ -242,7 +242,7 @@ test("exactly one copy's price buys one copy", async (t) => {
   await shows(/Credit left €0\.00 Insert €0\.15/);
   assert.equal(copy(1)?.refused, "copier-closed");
   await press("*");
-  await shows(/Receipt no\. \d+ 1 page €0\.15/);
+  await shows(/Receipt, ref\. \d+ 1 page €0\.15/);
 });
 
 test("a copier that stopped a sheet late in its trial announces a deposit before the first coin", async (t) => {
