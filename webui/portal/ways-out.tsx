@@ -22,7 +22,8 @@ export function Shortage({ job, place, fixed }: Props) {
   return (
     <>
       {place.lacks?.code === "account-limit-reached" ? (
-        <Alert color="yellow" title={say("portal.received")}>
+        <Alert color="yellow">
+          <Text fw={650}>{say("portal.received")}</Text>
           {place.lacks.sentence}
         </Alert>
       ) : (
