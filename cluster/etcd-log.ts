@@ -47,6 +47,10 @@ export function parseEtcdLogLine(line: string): EtcdLogLine | undefined {
   return level === "info" || level === "debug" || harmlessPattern.test(words) ? undefined : { level, words };
 }
 
+/** Whether Raft says in this unparsed line that the member has a new leader, or has lost its leader. */
+export const announcesLeaderChange = (line: string): boolean =>
+  /raft\.node: \w+ (?:elected|changed|lost) leader/.test(line);
+
 /** Works out from etcd's last log lines, oldest first, why it exited: removed, disk, damaged or other. */
 export function diagnoseEtcdExit(lines: readonly EtcdLogLine[], fallbackMessage: string): EtcdExit {
   const findLine = (words: RegExp): EtcdLogLine | undefined =>

@@ -56,7 +56,8 @@ export const defaultStoreBytes = 2 * 1024 ** 3;
  * low because on a busy day 10 000 entries would take some hundred MB, far above etcd's heap limit.
  */
 const catchUpEntries = 500;
-const defaultPace = { heartbeat: 100, election: 1_000 };
+/** Each heartbeat wakes every voter. This is the slowest that etcd allows: a fifth of the election timeout. */
+const defaultPace = { heartbeat: 200, election: 1_000 };
 
 /** Command-line flags for an etcd of that version. */
 export function buildEtcdFlags(member: EtcdMember, version: string): string[] {

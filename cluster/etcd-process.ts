@@ -5,7 +5,13 @@ import { chmodSync, mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, resolve as resolvePath } from "node:path";
 import { createInterface } from "node:readline";
 import { requireSupportedEtcd } from "./etcd-binary.ts";
-import { diagnoseEtcdExit, type EtcdExit, type EtcdLogLine, parseEtcdLogLine } from "./etcd-log.ts";
+import {
+  announcesLeaderChange,
+  diagnoseEtcdExit,
+  type EtcdExit,
+  type EtcdLogLine,
+  parseEtcdLogLine,
+} from "./etcd-log.ts";
 import { buildEtcdFlags, type EtcdMember, etcdDataPath, killOrphanedEtcds } from "./etcd-member.ts";
 
 export interface EtcdProcessOptions {
@@ -20,6 +26,8 @@ export interface EtcdProcessOptions {
    * cluster. Must not throw.
    */
   readonly ended?: (end: EtcdExit) => void;
+  /** Called when etcd logs a change of leader, and whenever it exits. Must not throw. */
+  readonly leaderMayHaveChanged?: () => void;
   readonly clock: { monotonic(): number; after(ms: number, act: () => void): () => void };
   readonly log: {
     info(event: string, facts?: object): void;
@@ -51,6 +59,8 @@ const heapGrowth = 50;
  */
 const largeBytes = 32 * 1024 * 1024;
 const heapGrowthOfLarge = 15;
+/** One daemon sends etcd one batch at a time. With more processors, Go wakes a spare thread for each message. */
+const processors = 1;
 
 /** Delay before a restart. It doubles each time etcd exits soon after starting. */
 const firstPauseMs = 500;
@@ -124,7 +134,14 @@ class SupervisedEtcd implements EtcdProcess {
   }
 
   #start(): void {
-    const { binary, member, memoryBytes = defaultMemoryBytes, kill, clock } = this.#options;
+    const {
+      binary,
+      member,
+      memoryBytes = defaultMemoryBytes,
+      kill,
+      clock,
+      leaderMayHaveChanged,
+    } = this.#options;
     killOrphanedEtcds(member.directory, kill);
     const startedAt = clock.monotonic();
     const recentLines: EtcdLogLine[] = [];
@@ -132,19 +149,25 @@ class SupervisedEtcd implements EtcdProcess {
     const child = spawn(program, buildEtcdFlags(member, this.#version), {
       cwd: member.directory, // where etcd looks for the sockets of `cluster/etcd-tunnels.ts`
       stdio: ["ignore", "ignore", "pipe"],
-      env: { GOGC: `${heapGrowthOf(member.directory)}`, GOMEMLIMIT: `${memoryBytes}` },
+      env: {
+        GOGC: `${heapGrowthOf(member.directory)}`,
+        GOMEMLIMIT: `${memoryBytes}`,
+        GOMAXPROCS: `${processors}`,
+      },
     });
     this.#child = child;
     this.#restarting = false;
     this.#starts++;
     if (child.pid !== undefined) writeFileSync(this.#pidFile, `${child.pid}\n`, { mode: 0o600 });
-    createInterface({ input: child.stderr }).on("line", (line) =>
-      this.#handleLogLine(parseEtcdLogLine(line), recentLines),
-    );
+    createInterface({ input: child.stderr }).on("line", (line) => {
+      if (announcesLeaderChange(line)) leaderMayHaveChanged?.();
+      this.#handleLogLine(parseEtcdLogLine(line), recentLines);
+    });
     child.on("error", (error) => recentLines.push({ level: "fatal", words: error.message }));
     child.once("close", (code, signal) => {
       this.#child = undefined;
       rmSync(this.#pidFile, { force: true });
+      leaderMayHaveChanged?.();
       if (this.#stopping) return;
       if (this.#restarting) this.#start();
       else

@@ -29,6 +29,8 @@ export interface Replica extends FollowedProjection {
    */
   readonly scope: Scope | undefined;
   state(): ReplicaState;
+  /** Calls `listener` whenever a feed fails, and returns a function that unsubscribes. */
+  followLinkLoss(listener: () => void): () => void;
   /**
    * Compares the copy with a snapshot of the store, then repairs and logs any differences. Returns the keys
    * that differed.
@@ -87,6 +89,7 @@ class LocalReplica implements Replica {
   readonly #file: ProjectionFile;
   readonly #options: ProjectionOptions;
   readonly #followers = new Set<(changes: RevisionChanges) => void>();
+  readonly #linkLossListeners = new Set<() => void>();
   readonly #stop = new AbortController();
   readonly #running: Promise<void>;
   /** Revisions that are received but not yet written to disk. */
@@ -138,6 +141,11 @@ class LocalReplica implements Replica {
 
   state(): ReplicaState {
     return this.#state;
+  }
+
+  followLinkLoss(listener: () => void): () => void {
+    this.#linkLossListeners.add(listener);
+    return () => this.#linkLossListeners.delete(listener);
   }
 
   async compare(): Promise<readonly string[]> {
@@ -336,6 +344,7 @@ class LocalReplica implements Replica {
     if (this.#state.linked) this.#options.log.warn("the ledger is not followed", { problem });
     this.#feed = undefined;
     this.#state = { ...this.#state, linked: false, problem };
+    for (const listener of this.#linkLossListeners) listener();
   }
 
   #pause(ms: number): Promise<void> {

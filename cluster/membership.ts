@@ -90,6 +90,8 @@ class EtcdMembership implements Membership {
   readonly #client: EtcdClient;
   readonly #clock: MembershipOptions["clock"];
   readonly #patience: NonNullable<MembershipOptions["retryMs"]>;
+  /** A member keeps its name, so the members are listed only for a new leader. */
+  #lastLeader: WireMember | undefined;
 
   constructor(
     client: EtcdClient,
@@ -123,7 +125,11 @@ class EtcdMembership implements Membership {
     const { leader, isLearner } = await this.#client.status();
     // A learner cannot list the members.
     if (leader === "0" || isLearner) return undefined;
-    return (await this.#client.members(false)).find(({ ID }) => ID === leader)?.name || undefined;
+    if (this.#lastLeader?.ID !== leader)
+      this.#lastLeader = (await this.#client.members(false)).find(
+        ({ ID, name }) => ID === leader && name !== "",
+      );
+    return this.#lastLeader?.name;
   }
 
   async add(name: string, peer: string, anew?: "anew"): Promise<Members> {

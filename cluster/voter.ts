@@ -10,12 +10,13 @@ import { type EtcdProcess, type EtcdProcessOptions, runEtcd } from "./etcd-proce
 import { openEtcdStore } from "./etcd-store.ts";
 import { EtcdTunnels } from "./etcd-tunnels.ts";
 import { createLateStore, type LateStore } from "./late-store.ts";
+import { watchLeader } from "./leader-watch.ts";
 import { type Membership, type MembershipOptions, openMembership } from "./membership.ts";
 import { type PeerLinks, startPeerProbe } from "./peer-probe.ts";
 import { ReadMarks } from "./read-marks.ts";
 import type { Revision } from "./store.ts";
 
-export interface VoterOptions extends Omit<EtcdProcessOptions, "clock"> {
+export interface VoterOptions extends Omit<EtcdProcessOptions, "clock" | "leaderMayHaveChanged"> {
   readonly member: EtcdMember & { readonly tls: EtcdTls };
   readonly clock: EtcdProcessOptions["clock"] & MembershipOptions["clock"];
 }
@@ -40,14 +41,12 @@ export interface RunningVoter {
   close(): Promise<void>;
 }
 
-/** How often to poll for the leader; shorter than an election. */
-const leaderPollMs = 300;
 const sizePollMs = 10_000;
 
 /** Starts a voter's etcd. Returns at once; the store refuses requests until etcd is serving. */
 export function startVoter(options: VoterOptions): RunningVoter {
   const { member, clock } = options;
-  const process = runEtcd(options);
+  const process = runEtcd({ ...options, leaderMayHaveChanged: () => leaderWatch.expectChange() });
   const tunnels = new EtcdTunnels(member.directory, options.log);
   const { ca, certificate, key } = member.tls;
   const readCertificates = (): ClientCertificates => ({
@@ -61,16 +60,12 @@ export function startVoter(options: VoterOptions): RunningVoter {
     tls: { credentials, serverName: nodeDnsName(member.name) },
     clock,
   };
-  let leaderTerm = new AbortController();
+  const membership = openMembership(address);
+  const leaderWatch = watchLeader(() => membership.leader(), clock);
   const reads = new ReadMarks(clock);
-  const store = createLateStore(
-    () => openEtcdStore({ ...address, reign: () => leaderTerm.signal }),
-    clock,
-    reads,
-  );
+  const store = createLateStore(() => openEtcdStore({ ...address, reign: leaderWatch.reign }), clock, reads);
   const client = new EtcdClient(address);
   const file = createStoreFile(client, member.storeBytes ?? defaultStoreBytes);
-  const membership = openMembership(address);
   const probe = startPeerProbe({
     name: member.name,
     membership,
@@ -78,19 +73,7 @@ export function startVoter(options: VoterOptions): RunningVoter {
     certificates: () => credentials.current,
     clock,
   });
-  let leader: string | undefined;
-  let cancel = (): void => undefined;
   let closed = false;
-  const pollLeader = async (): Promise<void> => {
-    const before = leader;
-    leader = await membership.leader().catch(() => undefined);
-    if (before !== undefined && before !== leader) {
-      leaderTerm.abort();
-      leaderTerm = new AbortController();
-    }
-    if (!closed) cancel = clock.after(leaderPollMs, () => void pollLeader());
-  };
-  void pollLeader();
   let cancelMeasuring = (): void => undefined;
   const pollSize = async (): Promise<void> => {
     await file.look().catch(() => undefined);
@@ -104,7 +87,7 @@ export function startVoter(options: VoterOptions): RunningVoter {
     file,
     tunnels,
     oldestRead: () => reads.oldest(),
-    leader: () => leader,
+    leader: leaderWatch.leader,
     links: probe.links,
     reloadCertificates: () => {
       const next = readCertificates();
@@ -113,7 +96,7 @@ export function startVoter(options: VoterOptions): RunningVoter {
     },
     close: async () => {
       closed = true;
-      cancel();
+      leaderWatch.close();
       cancelMeasuring();
       probe.close();
       client.close();

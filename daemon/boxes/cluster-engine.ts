@@ -321,6 +321,7 @@ function createNeighbours({ parts, peers, replica, executor, own, voter }: Clust
  */
 const cutOffAfterMs = 3_000;
 
+/** Polls only while the link is lost. A feed that connects and fails between two polls does not end the cut. */
 function watchLink(
   replica: Replica,
   executor: () => string | undefined,
@@ -336,10 +337,16 @@ function watchLink(
       lostAt !== undefined && clock.monotonic() - lostAt >= cutOffAfterMs
         ? (since ?? clock.now() - cutOffAfterMs)
         : undefined;
-    cancel = clock.after(pollIntervalMs, poll);
+    cancel = lost ? clock.after(pollIntervalMs, poll) : undefined;
   };
-  let cancel = clock.after(pollIntervalMs, poll);
-  shutdown.add("link", () => cancel());
+  let cancel: (() => void) | undefined = clock.after(pollIntervalMs, poll);
+  const unfollow = replica.followLinkLoss(() => {
+    cancel ??= clock.after(pollIntervalMs, poll);
+  });
+  shutdown.add("link", () => {
+    unfollow();
+    cancel?.();
+  });
   return () => {
     const currentExecutor = executor();
     return {

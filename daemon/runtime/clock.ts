@@ -37,6 +37,9 @@ export const systemClock: Clock = {
   timeout: (ms) => AbortSignal.timeout(ms),
 };
 
+/** Returns the total time in which the event loop was not waiting for an event, in ms. */
+export const readLoopBusyMs = (): number => performance.now() - performance.nodeTiming.idleTime;
+
 /** Converts ms since 1970 to a Date, for libraries that need one. */
 export const dateOf = (ms: number): Date => new Date(ms);
 

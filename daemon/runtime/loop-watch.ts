@@ -1,6 +1,7 @@
-// Measures event-loop stalls. Time spent waiting for a CPU is excluded if the kernel reports it.
+// Measures event-loop stalls by timing each turn of the loop, so that the watch never wakes an idle box. Time
+// spent waiting for a CPU is excluded if the kernel reports it.
 import { closeSync, openSync, readSync } from "node:fs";
-import type { Clock } from "./clock.ts";
+import { type Clock, readLoopBusyMs } from "./clock.ts";
 
 export interface LoopDelays {
   /** The longest stall since start-up. */
@@ -21,8 +22,8 @@ export interface LoopWatch {
  * threshold is lower, because a request usually takes several turns of the event loop.
  */
 const stallThresholdMs = 50;
-/** Interval of the measurement; shorter stalls may be missed. */
-const sampleIntervalMs = 20;
+/** Turns within this time are measured as one, because asking the kernel in each would slow a busy box. */
+const resolutionMs = 2;
 
 /** Start-up and the first sync with other boxes are over after this time. */
 const startedAfterMs = 5_000;
@@ -33,53 +34,75 @@ const startupStallMs = 500;
 export function watchLoop(
   clock: Clock,
   finishStartup: () => void,
-  waited: ProcessorWait = openProcessorWait(),
+  loop: EventLoop = openEventLoop(),
 ): LoopWatch {
   let longestMs = 0;
   let long = 0;
   let totalMs = 0;
   let isStarting = true;
-  let before = clock.monotonic();
-  let waitedBefore = waited.ms();
-  /** Returns how late the event loop is since the last call. */
-  const measureLateness = (): number => {
-    const now = clock.monotonic();
-    const waitedNow = waited.ms();
-    const late = now - before - sampleIntervalMs - (waitedNow - waitedBefore);
-    before = now;
-    waitedBefore = waitedNow;
-    return late;
+  let measuredAt = clock.monotonic();
+  let workedBefore = loop.workedMs();
+  /** Returns how long the event loop has worked since the last call. */
+  const measureWork = (): number => {
+    const before = workedBefore;
+    workedBefore = loop.workedMs();
+    measuredAt = clock.monotonic();
+    return workedBefore - before;
   };
   const record = (): void => {
-    const late = measureLateness();
-    if (isStarting && late <= startupStallMs) return;
-    longestMs = Math.max(longestMs, late);
-    if (late <= stallThresholdMs) return;
+    const ms = measureWork();
+    if (isStarting && ms <= startupStallMs) return;
+    longestMs = Math.max(longestMs, ms);
+    if (ms <= stallThresholdMs) return;
     long++;
-    totalMs += late;
+    totalMs += ms;
   };
-  const sample = (): void => {
-    record();
-    cancelSample = clock.after(sampleIntervalMs, sample);
-  };
-  let cancelSample = clock.after(sampleIntervalMs, sample);
+  loop.onEachTurn(() => {
+    if (clock.monotonic() - measuredAt >= resolutionMs) record();
+  });
   const cancelStartup = clock.after(startedAfterMs, () => {
     record();
     finishStartup();
-    measureLateness();
+    measureWork();
     isStarting = false;
   });
   let isStopped = false;
   return {
     delays() {
-      // A request that waited through a stall may be answered before the timer has noticed it.
+      // A request that waited through a stall may be answered in the same turn.
       if (!isStopped) record();
       return { longestMs: Math.round(longestMs), long, totalMs: Math.round(totalMs) };
     },
     stop() {
       isStopped = true;
-      cancelSample();
       cancelStartup();
+      loop.close();
+    },
+  };
+}
+
+interface EventLoop {
+  /** Total time in which the loop waited neither for an event nor for a CPU. */
+  workedMs(): number;
+  onEachTurn(listener: () => void): void;
+  close(): void;
+}
+
+function openEventLoop(): EventLoop {
+  const waited = openProcessorWait();
+  let nextTurn: NodeJS.Immediate | undefined;
+  return {
+    workedMs: () => readLoopBusyMs() - waited.ms(),
+    onEachTurn(listener) {
+      const onTurn = (): void => {
+        // An unreferenced immediate lets the loop sleep, and runs once something else has woken it.
+        nextTurn = setImmediate(onTurn).unref();
+        listener();
+      };
+      onTurn();
+    },
+    close() {
+      clearImmediate(nextTurn);
       waited.close();
     },
   };

@@ -24,9 +24,26 @@ export interface PlannedRun {
  */
 const plannedRuns = channel("quoin:planned-run");
 
-/** Runs `task` repeatedly, `ms` after the end of each run. The first run is after `ms`. Errors are logged. */
+/** Frequent tasks start on a common beat, so that an idle box wakes once for all of them. */
+const beatMs = 1_000;
+/** Rarer tasks do more work, which must not add up in one turn of the event loop. */
+const maxIntervalOnBeatMs = 10_000;
+/** A timer may fire this long before its beat. */
+const earlyMs = 5;
+
+/** Shortens the pause of a frequent task, so that it ends on a beat. */
+function shortenToBeat(ms: number, now: number): number {
+  if (ms <= earlyMs || ms > maxIntervalOnBeatMs) return ms;
+  const stepMs = Math.min(ms, beatMs);
+  return Math.ceil(Math.floor((now + ms + earlyMs) / stepMs) * stepMs - now);
+}
+
+/**
+ * Runs `task` repeatedly, `ms` after the end of each run or on the last beat before that. The first run waits as
+ * long. A function is asked for each pause. Errors are logged.
+ */
 export function runEvery(
-  ms: number,
+  ms: number | (() => number),
   name: string,
   task: () => Promise<void> | void,
   { clock, log }: { clock: Clock; log: Log },
@@ -36,7 +53,8 @@ export function runEvery(
   let cancel: () => void;
 
   const planNextRun = (): void => {
-    cancel = clock.after(ms, () => void run());
+    const pauseMs = typeof ms === "number" ? ms : ms();
+    cancel = clock.after(shortenToBeat(pauseMs, clock.monotonic()), () => void run());
     plannedRuns.publish({ name, task, cancel, stop } satisfies PlannedRun);
   };
 

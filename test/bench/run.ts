@@ -16,6 +16,7 @@ import { type Figure, printFigures } from "./figure.ts";
 import { runBenchmarks as fiveYears } from "./five-years.ts";
 import { runBenchmarks as flood } from "./flood.ts";
 import { runBenchmarks as held } from "./held.ts";
+import { runBenchmarks as idle } from "./idle.ts";
 import { runBenchmarks as importing } from "./import.ts";
 import { runBenchmarks as inspect } from "./inspect.ts";
 import { runBenchmarks as ipptool } from "./ipptool.ts";
@@ -56,6 +57,7 @@ const benchmarks: Readonly<Record<string, () => Promise<Figure[]>>> = {
   door: printJobRate,
   flood,
   held,
+  idle,
   loop,
   morning,
   office,

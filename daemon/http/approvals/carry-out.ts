@@ -1,8 +1,6 @@
 // Handles API requests that were held back because they need a second administrator's approval (the code
 // calls them large acts). Executes those that were approved, and deletes those that were refused or have
 // expired.
-import { readdir } from "node:fs/promises";
-import { join } from "node:path";
 import type { Core } from "../../core.ts";
 import { isAwaitingApproval, type LargeAct } from "../../domain/access/approval.ts";
 import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
@@ -10,7 +8,13 @@ import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import type { Browser } from "../cookies-and-csrf.ts";
 import { type Call, type HandlerTable, toEndpoint } from "../handler.ts";
 import type { Route } from "../route.ts";
-import { deleteStoredAct, isActBeingSubmitted, loadStoredAct, type StoredAct } from "./hold-back.ts";
+import {
+  deleteStoredAct,
+  isActBeingSubmitted,
+  listActFiles,
+  loadStoredAct,
+  type StoredAct,
+} from "./hold-back.ts";
 import { recheckApprovedAct } from "./recheck.ts";
 
 const checkIntervalMs = 2_000;
@@ -38,11 +42,11 @@ const noBrowser: Browser = {
  * that are no longer open.
  */
 export async function executeApprovedActs(core: Core, handlers: HandlerTable): Promise<void> {
-  const { accounting, box, clock, log, data } = core;
+  const { accounting, box, clock, log } = core;
   // Each request that awaits approval has a file on this box. List those files before reading the replicated
   // state. Each listed request is then either in the state already or still being submitted, so no file is
   // deleted too early.
-  const files = await readdir(join(data, "approvals")).catch(() => []);
+  const files = listActFiles(core);
   const approved = accounting
     .query({ name: "large-acts" })
     .filter((each) => each.state === "approved" && each.box === box && each.kind !== "key");

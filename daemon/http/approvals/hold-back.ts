@@ -1,7 +1,8 @@
 // Holds back an API request that exceeds the limits set in the approval rule, until a second administrator
 // approves it. The code calls such a request a large act.
 import { hash } from "node:crypto";
-import { readFile, readdir, rm, stat } from "node:fs/promises";
+import { existsSync, readdirSync } from "node:fs";
+import { readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Core } from "../../core.ts";
 import { approvalTimeoutMs, type LargeAct } from "../../domain/access/approval.ts";
@@ -25,6 +26,12 @@ export interface StoredAct {
 const approvalsDirectory = ({ data }: Pick<Core, "data">): string => join(data, "approvals");
 const actFilePath = (context: Pick<Core, "data">, act: string): string =>
   join(approvalsDirectory(context), `${act}.sealed`);
+
+/** Lists the few files of waiting requests. It is synchronous, so that an idle box wakes no other thread for it. */
+export function listActFiles(context: Pick<Core, "data">): string[] {
+  const directory = approvalsDirectory(context);
+  return existsSync(directory) ? readdirSync(directory) : [];
+}
 
 /**
  * Ids of the requests awaiting approval that are already saved to a file on this box, but not yet recorded in
@@ -81,7 +88,7 @@ const maxWaitingBytes = 256 * 1024 ** 2;
 async function measureOtherRequests(core: Core, act: string): Promise<number> {
   const directory = approvalsDirectory(core);
   let bytes = 0;
-  for (const name of await readdir(directory).catch(() => [])) {
+  for (const name of listActFiles(core)) {
     const file = join(directory, name);
     if (file !== actFilePath(core, act)) bytes += (await stat(file).catch(() => undefined))?.size ?? 0;
   }

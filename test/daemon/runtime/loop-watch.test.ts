@@ -5,48 +5,46 @@ import { type Clock, systemClock } from "../../../daemon/runtime/clock.ts";
 import { watchLoop } from "../../../daemon/runtime/loop-watch.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
-test("event-loop stall statistics exclude start-up and time spent waiting for the CPU", () => {
+function startWatch() {
   const clock = new ManualClock();
-  const due = clock.monotonic.bind(clock);
-  let late = 0;
-  let waited = 0;
-  let closed = 0;
-  clock.monotonic = () => due() + late;
-  const loop = watchLoop(clock, () => (late += 500), { ms: () => waited, close: () => closed++ });
-  /** Makes the next 20 ms timer fire `ms` late. */
-  const isLate = (ms: number): void => {
-    late += ms;
-    clock.advance(20);
+  const thread = { workedMs: 0, closed: 0, endTurn: (): void => undefined };
+  const watch = watchLoop(clock, () => (thread.workedMs += 600), {
+    workedMs: () => thread.workedMs,
+    onEachTurn: (listener) => (thread.endTurn = listener),
+    close: () => thread.closed++,
+  });
+  const takeTurn = (workedMs: number, waitedMs = 0): void => {
+    thread.workedMs += workedMs;
+    clock.advance(workedMs + waitedMs);
+    thread.endTurn();
   };
-  clock.advance(5_020);
-  assert.deepEqual(loop.delays(), { longestMs: 0, long: 0, totalMs: 0 });
-  isLate(30);
-  assert.deepEqual(loop.delays(), { longestMs: 30, long: 0, totalMs: 0 });
-  isLate(80);
-  assert.deepEqual(loop.delays(), { longestMs: 80, long: 1, totalMs: 80 });
-  waited += 300;
-  isLate(310);
-  assert.deepEqual(loop.delays(), { longestMs: 80, long: 1, totalMs: 80 });
-  loop.stop();
-  assert.deepEqual([clock.waiting, closed], [0, 1]);
+  return { clock, thread, watch, takeTurn };
+}
+
+test("event-loop stall statistics exclude start-up, waiting and runs of short turns, and need no timer", () => {
+  const { clock, thread, watch, takeTurn } = startWatch();
+  takeTurn(0, 5_020);
+  assert.deepEqual(watch.delays(), { longestMs: 0, long: 0, totalMs: 0 });
+  assert.equal(clock.waiting, 0);
+  takeTurn(30);
+  for (let turn = 0; turn < 200; turn++) takeTurn(1);
+  assert.deepEqual(watch.delays(), { longestMs: 30, long: 0, totalMs: 0 });
+  takeTurn(80);
+  takeTurn(10, 300);
+  assert.deepEqual(watch.delays(), { longestMs: 80, long: 1, totalMs: 80 });
+  watch.stop();
+  assert.equal(thread.closed, 1);
 });
 
 test("the event-loop statistics include a stall as soon as it ends, even one that overlaps the end of start-up", () => {
-  const clock = new ManualClock();
-  const due = clock.monotonic.bind(clock);
-  let late = 0;
-  clock.monotonic = () => due() + late;
-  const loop = watchLoop(clock, () => undefined, { ms: () => 0, close: () => undefined });
-  late += 200;
-  clock.advance(20);
-  late += 8_000;
-  clock.advance(5_000);
-  assert.deepEqual(loop.delays(), { longestMs: 8_000, long: 1, totalMs: 8_000 });
-  late += 1_020;
-  assert.deepEqual(loop.delays(), { longestMs: 8_000, long: 2, totalMs: 9_000 });
-  clock.advance(20);
-  assert.equal(loop.delays().long, 2);
-  loop.stop();
+  const { thread, watch, takeTurn } = startWatch();
+  takeTurn(200);
+  takeTurn(8_000);
+  assert.deepEqual(watch.delays(), { longestMs: 8_000, long: 1, totalMs: 8_000 });
+  thread.workedMs += 1_000;
+  assert.deepEqual(watch.delays(), { longestMs: 8_000, long: 2, totalMs: 9_000 });
+  takeTurn(0, 20);
+  assert.equal(watch.delays().long, 2);
 });
 
 test("200 ms of computation on the main thread is recorded as an event-loop stall", async (t) => {

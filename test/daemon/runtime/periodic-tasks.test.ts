@@ -16,6 +16,25 @@ function createCollectingLog() {
   return { lines, log: createLog({ level: "info", sink: { write: (line) => void lines.push(line) } }) };
 }
 
+test("frequent tasks that began at different moments run on the same beats, and a rare one keeps its time", async () => {
+  const clock = new ManualClock();
+  const { log } = createCollectingLog();
+  const runs = [() => 500, 2_000, 5_000, 20_000].map((ms) => {
+    const times: number[] = [];
+    clock.advance(200);
+    runEvery(ms, "looking", () => void times.push(clock.monotonic()), { clock, log });
+    return times;
+  });
+  while (clock.monotonic() < 21_000) {
+    await flushPromises();
+    clock.advance(100);
+  }
+  assert.deepEqual(
+    runs.map((times) => times.slice(0, 2)),
+    [[500, 1_000], [2_000, 4_000], [5_000, 10_000], [20_800]],
+  );
+});
+
 test("a periodic task's runs never overlap, and continue after one throws", async () => {
   const clock = new ManualClock();
   const { log, lines } = createCollectingLog();

@@ -16,6 +16,7 @@ import {
 import { webhookPauseMs } from "../../../domain/reports/webhook-retries.ts";
 import { formatWebhookBody, toWebhookEvent } from "./events.ts";
 import type { PostWebhook, WebhookAnswer } from "./signed-request.ts";
+import { runEvery, type ScheduledTask } from "../../../runtime/periodic-tasks.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import { sealCredentials } from "./sealed-address.ts";
 
@@ -48,7 +49,7 @@ export class WebhookDeliveries {
   /** The running delivery of each webhook, so that a slow receiver does not block the others. */
   readonly #running = new Map<string, Promise<void>>();
   #stopped = false;
-  #cancel = (): void => undefined;
+  #polling: ScheduledTask | undefined;
 
   constructor(parts: DeliveryParts) {
     this.#parts = parts;
@@ -56,16 +57,13 @@ export class WebhookDeliveries {
 
   /** Starts polling for new events. */
   start(): this {
-    this.#cancel = this.#parts.clock.after(pollIntervalMs, () => {
-      void this.look();
-      if (!this.#stopped) this.start();
-    });
+    this.#polling = runEvery(pollIntervalMs, "deliver to webhooks", () => void this.look(), this.#parts);
     return this;
   }
 
   stop = async (): Promise<void> => {
     this.#stopped = true;
-    this.#cancel();
+    await this.#polling?.stop();
     await Promise.all(this.#running.values());
   };
 

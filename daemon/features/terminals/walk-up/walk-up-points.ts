@@ -6,6 +6,8 @@ import { type WalkUpParts, WalkUpPoint } from "./walk-up-point.ts";
 
 /** Soon enough for a coin at the idle screen to seem to open the copier at once. */
 const lookMs = 500;
+/** For a box at which no terminal takes coins or offers photocopies, and so nobody waits. */
+const idleLookMs = 1_000;
 
 export class WalkUpPoints {
   readonly #parts: WalkUpParts;
@@ -14,7 +16,12 @@ export class WalkUpPoints {
 
   constructor(parts: WalkUpParts) {
     this.#parts = parts;
-    this.#task = runEvery(lookMs, "photocopies without an account", () => this.#look(), parts);
+    this.#task = runEvery(
+      () => this.#choosePauseMs(),
+      "photocopies without an account",
+      () => this.#look(),
+      parts,
+    );
   }
 
   /** Serves a terminal until the returned `detach` is called. */
@@ -34,6 +41,10 @@ export class WalkUpPoints {
 
   stop(): Promise<void> {
     return this.#task.stop();
+  }
+
+  #choosePauseMs(): number {
+    return this.#points.values().some(({ offer, coins }) => offer ?? coins) ? lookMs : idleLookMs;
   }
 
   async #look(): Promise<void> {
