@@ -16,6 +16,7 @@ import {
 } from "../e2e/box-process.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
 import type { Figure } from "./figure.ts";
+import { idleMemoryMb } from "./idle-memory.ts";
 
 const people = 10_000;
 const printingUsers = 10;
@@ -71,7 +72,7 @@ async function idleFigures(): Promise<Figure[]> {
   try {
     await systemClock.sleep(30_000);
     const resident =
-      Number(/VmRSS:\s*(\d+) kB/.exec(await readFile(`/proc/${box.pid}/status`, "utf8"))?.[1]) / 1024;
+      (Number(/VmRSS:\s*(\d+) kB/.exec(await readFile(`/proc/${box.pid}/status`, "utf8"))?.[1]) * 1024) / 1e6;
     return [
       {
         name: "ready after start",
@@ -84,10 +85,10 @@ async function idleFigures(): Promise<Figure[]> {
       {
         name: "idle, resident",
         value: Math.round(resident),
-        unit: "MiB",
-        bound: 130,
-        ratio: resident / 130,
-        note: "at most; 30 s after start",
+        unit: "MB",
+        bound: idleMemoryMb.alone,
+        ratio: resident / idleMemoryMb.alone,
+        note: "at most, a fifth of a box of 1 GB; 30 s after start",
       },
     ];
   } finally {

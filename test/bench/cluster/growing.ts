@@ -3,6 +3,7 @@
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
 import { type Figure, figureAtMost } from "../figure.ts";
+import { idleMemoryMb } from "../idle-memory.ts";
 import {
   boxPlanAt,
   formatUserCount,
@@ -52,8 +53,8 @@ export async function measureClusterGrowth({ boxes, people: known }: Site): Prom
       `idle, resident, observer, ${formatUserCount(known)}`,
       observer.daemon,
       "MB",
-      150,
-      "at most, after a start",
+      idleMemoryMb.alone,
+      "at most, a fifth of a box of 1 GB; after a start",
     ),
   ];
 }

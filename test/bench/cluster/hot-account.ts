@@ -19,8 +19,8 @@ import { hotAccountLoad } from "./sizes.ts";
 
 /** Number of users who release at the same time, all of one department. */
 const atOnce = 64;
-/** Target rate, in transactions per second. */
-const targetRate = 600;
+/** Transactions a second if 500 printers each end a job every five seconds. A job is reserved, then charged. */
+const targetRate = 200;
 const pollMs = 20;
 
 export async function measureHotAccount({ boxes }: Site): Promise<Figure[]> {
@@ -73,7 +73,7 @@ function buildFigures(
       unit,
       bound: targetRate,
       ratio: value / targetRate,
-      note: "at least",
+      note: "at least; 500 printers that each end a job every five seconds",
     },
   ];
 }

@@ -2,6 +2,7 @@
 import { systemClock } from "../../../daemon/runtime/clock.ts";
 import type { Boxes } from "../../e2e/boxes.ts";
 import { type Figure, figureAtMost, median } from "../figure.ts";
+import { idleMemoryMb } from "../idle-memory.ts";
 import {
   formatUserCount,
   type ResidentMemory,
@@ -13,7 +14,10 @@ import {
 import { userCounts } from "./sizes.ts";
 
 /** Memory limit of a box in MB, by its number of users. */
-const memoryLimits = { [userCounts.few]: 250, [userCounts.many]: 450 };
+const memoryLimits = {
+  [userCounts.few]: idleMemoryMb.voter,
+  [userCounts.many]: idleMemoryMb.voterOfLargeSite,
+};
 
 /**
  * Measures idle memory after a restart. The memory before the restart is noted too, because a box that has
@@ -23,7 +27,7 @@ export async function measureIdleMemory({ boxes, people: known }: Site): Promise
   const grown = await findLargestMemory(boxes);
   for (const i of boxes.all.keys()) await restartBox(boxes, i);
   const held = await findLargestMemory(boxes);
-  const note = `at most; the largest of ${boxes.all.length}: ${formatMemory(held)}; ${formatMemory(grown)} before they were started anew`;
+  const note = `at most, a third of the box; the largest of ${boxes.all.length}: ${formatMemory(held)}; ${formatMemory(grown)} before they were started anew`;
   return [
     figureAtMost(
       `idle, resident, daemon and etcd, ${formatUserCount(known)}`,

@@ -15,7 +15,7 @@ export const journalEntryCount = 10_000;
  * list of join tokens, how many state changes they then receive, and the interval between the changes.
  */
 export const observerLoad = { boxes: 200, changes: 400, everyMs: 50 };
-/** Idle time before memory is measured. */
-export const quietMs = 15_000;
+/** Idle time before memory is measured, in which V8 gives back what the start took. */
+export const quietMs = 60_000;
 /** Number of 10 MB documents in the local-job benchmark. */
 export const localJobs = 10;
