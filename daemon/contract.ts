@@ -13,6 +13,7 @@ import { routes as jobs } from "./features/jobs/routes.ts";
 import { routes as leases } from "./features/leases/routes.ts";
 import { routes as lists } from "./features/lists/routes.ts";
 import { routes as meters } from "./features/meters/routes.ts";
+import { routes as recordings } from "./features/recordings/routes.ts";
 import { routes as network } from "./features/network/routes.ts";
 import { routes as notifications } from "./features/notifications/routes.ts";
 import { routes as payments } from "./features/payments/routes.ts";
@@ -46,6 +47,7 @@ export const contract = {
   ...printRoom,
   ...copiers,
   ...meters,
+  ...recordings,
   ...terminals,
   ...scans,
   ...jobs,

@@ -29,6 +29,7 @@ import * as printRoom from "./features/print-room/index.ts";
 import * as printServers from "./features/print-servers/index.ts";
 import * as printers from "./features/printers/index.ts";
 import * as privacy from "./features/privacy/index.ts";
+import * as recordings from "./features/recordings/index.ts";
 import * as reports from "./features/reports/index.ts";
 import * as scans from "./features/scans/index.ts";
 import * as settings from "./features/settings/index.ts";
@@ -64,6 +65,7 @@ export interface Services {
   readonly scans: scans.ScansService;
   readonly jobs: jobs.JobsService;
   readonly printServers: printServers.PrintServersService;
+  readonly recordings: recordings.RecordingsService;
   readonly reports: reports.ReportsService;
   readonly integrations: integrations.IntegrationsService;
   readonly leases: leases.LeasesService;
@@ -226,7 +228,7 @@ async function startDocumentFeatures(
   });
   return {
     terminals: terminalsService,
-    copiers: copiersService,
+    copiers: { ...copiersService, trialLog: base.printers.trialLog },
     scans: scansService,
     jobs: jobsService,
     printServers: printServers.start({ certificates, upload: jobsService.upload }),
@@ -311,6 +313,12 @@ async function startServices(core: StartupCore, platform: Platform, listening: A
     }),
     integrations: integrations.start(core),
     leases: leases.start(),
+    recordings: recordings.start(core, {
+      printing: platform.printing,
+      trialLog: base.printers.trialLog,
+      openScanner: documents.scans.openScanner,
+      clustered: engine.clustered,
+    }),
     backup: backupService,
     ...(await startBoxFeatures(core, platform, listening, { ...base, ...documents, backup: backupService })),
   };
@@ -356,6 +364,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(reports.handlers, services.reports),
   ...withService(integrations.handlers, services.integrations),
   ...withService(leases.handlers, services.leases),
+  ...withService(recordings.handlers, services.recordings),
   ...withService(privacy.handlers, services.privacy),
   ...withService(backup.handlers, services.backup),
   ...withService(clusterFeature.handlers, services.cluster),

@@ -26,6 +26,7 @@ import {
 import { leaseCommands } from "../features/leases/cli.ts";
 import { importCommand, schoolYearCommand } from "../features/lists/cli.ts";
 import { meterCommands } from "../features/meters/cli.ts";
+import { recordCommands } from "../features/recordings/cli.ts";
 import { certificateCommand, networkCommands } from "../features/network/cli.ts";
 import { mailCommands } from "../features/notifications/cli.ts";
 import { paymentCommands } from "../features/payments/cli.ts";
@@ -124,6 +125,7 @@ const commands = [
   terminalCommands,
   copierCommands,
   meterCommands,
+  recordCommands,
   readerCommands,
   deviceCommands,
   leaseCommands,

@@ -12,6 +12,7 @@ import { words as jobs } from "../features/jobs/words.en.ts";
 import { leases } from "../features/leases/words.en.ts";
 import { words as importedLists } from "../features/lists/words.en.ts";
 import { meters } from "../features/meters/words.en.ts";
+import { recordings } from "../features/recordings/words.en.ts";
 import { words as network } from "../features/network/words.en.ts";
 import { words as notifications } from "../features/notifications/words.en.ts";
 import { payments } from "../features/payments/words.en.ts";
@@ -83,6 +84,7 @@ export const en = {
   ...orders,
   ...copiers,
   ...meters,
+  ...recordings,
   ...scans,
 } as const;
 

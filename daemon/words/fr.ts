@@ -12,6 +12,7 @@ import { words as jobs } from "../features/jobs/words.fr.ts";
 import { leases } from "../features/leases/words.fr.ts";
 import { words as importedLists } from "../features/lists/words.fr.ts";
 import { meters } from "../features/meters/words.fr.ts";
+import { recordings } from "../features/recordings/words.fr.ts";
 import { words as network } from "../features/network/words.fr.ts";
 import { words as notifications } from "../features/notifications/words.fr.ts";
 import { payments } from "../features/payments/words.fr.ts";
@@ -85,5 +86,6 @@ export const fr: Translation<Words> = {
   ...orders,
   ...copiers,
   ...meters,
+  ...recordings,
   ...scans,
 };

@@ -9,7 +9,7 @@ export async function openSession(box: TestBox, path: string, credentials: objec
     const response = await fetch(new URL(`/api/v1${route}`, box.ready.http), {
       method,
       headers,
-      body: JSON.stringify(body),
+      body: method === "GET" ? null : JSON.stringify(body),
     });
     headers.cookie ||= response.headers
       .getSetCookie()

@@ -333,6 +333,8 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
         throw new Error("no copier answers");
       },
     },
+    trialLog: { begin: () => ({ ready: Promise.resolve(), end: () => undefined }) },
+    recordMachine: async () => ({ unanswered: {}, leftOut: {}, trials: [] }),
     cardClaims: new CardClaims(clock, { warn: () => undefined }),
     ...createDirectoryServices({ accounting, world, numbers, seals: secrets, clock }),
     privacy: {

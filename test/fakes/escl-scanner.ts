@@ -31,6 +31,9 @@ export interface EsclScannerFake extends AsyncDisposable {
 type Area = readonly [width: number, height: number];
 
 export interface ScannerModel {
+  /** A recorded ScannerCapabilities document, and the Server header that came with it. */
+  readonly capabilities?: string;
+  readonly server?: string | undefined;
   readonly name?: string;
   readonly glass?: Area;
   readonly feeder?: Area;
@@ -120,7 +123,9 @@ class SimulatedScanner {
     const job = this.#jobs.get(id);
     const xml = (body: string): void =>
       void response.writeHead(200, { "content-type": "text/xml" }).end(body);
-    if (path === "/eSCL/ScannerCapabilities") return xml(writeCapabilities(this.#model));
+    if (this.#model.server) response.setHeader("server", this.#model.server);
+    if (path === "/eSCL/ScannerCapabilities")
+      return xml(this.#model.capabilities ?? writeCapabilities(this.#model));
     if (path === "/eSCL/ScannerStatus") return xml(this.#writeStatus());
     if (path === "/eSCL/ScanJobs" && request.method === "POST") return this.#begin(request, response);
     if (path.endsWith("/NextDocument")) return this.#sendPage(job, response);

@@ -35,6 +35,8 @@ export interface PjlPrinterOptions {
   /** Replaces the response to INFO VARIABLES, for example to simulate a model without colour. */
   readonly variables?: string;
   readonly config?: string;
+  /** Recorded responses to INFO by category, which come first. An undefined one is not answered. */
+  readonly info?: ReadonlyMap<string, string | undefined>;
 }
 
 export interface PjlPrinter {
@@ -214,12 +216,13 @@ class SimulatedPjlPrinter implements PjlPrinter {
   }
 
   #inform(about: string): void {
-    const responses: Readonly<Record<string, string>> = {
+    const responses: Readonly<Record<string, string | undefined>> = {
       ID: '"Example LaserPrinter 400"',
       CONFIG: this.#options.config ?? config,
       VARIABLES: this.#options.variables ?? variables,
       STATUS: this.#status(),
       PAGECOUNT: `PAGECOUNT=${this.counter}`,
+      ...Object.fromEntries(this.#options.info ?? []),
     };
     if (responses[about] !== undefined) this.say(`@PJL INFO ${about}\r\n${responses[about]}\r\n\f`);
   }

@@ -43,6 +43,8 @@ export interface FakePrinterOptions {
   /** If false, the printer supports only Print-Job, like many printers from before 2010. */
   readonly createsJobs?: boolean;
   readonly formats?: readonly [string, ...string[]];
+  /** All that the printer says of itself, as a recording has it. */
+  readonly attributes?: readonly Attribute[];
   readonly color?: boolean;
   readonly duplex?: boolean;
   readonly media?: readonly [string, ...string[]];
@@ -219,7 +221,7 @@ export function describeFakePrinter(
     ...(options.supplies ?? blackAndWaste),
   ];
   const own = options.byFormat?.[format] ?? [];
-  const usual = advertised.filter(
+  const usual = (options.attributes ?? advertised).filter(
     ({ name }) => !options.omits?.includes(name) && !own.some((each) => each.name === name),
   );
   return group(tags.printer, [...usual, ...own]);

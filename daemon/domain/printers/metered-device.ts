@@ -13,7 +13,7 @@ export interface MeteredDevice {
 }
 
 /** `localhost` is a cable or a print server on a box. */
-const toOwnHost = (address: string): string =>
+export const toOwnHost = (address: string): string =>
   address === "localhost" || address.startsWith("simulated:") ? "" : address.toLowerCase();
 
 /** Lists every printer, and every copier that is none of them. */

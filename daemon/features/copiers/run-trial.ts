@@ -1,6 +1,5 @@
 // Runs one part of a copier's trial (a test of its counters with real copies) on the box that is connected to
 // it, and saves the result.
-import type { Core } from "../../core.ts";
 import type { Copier } from "../../domain/printers/copier.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
@@ -8,6 +7,8 @@ import { checkOwn } from "../../http/operator-scope.ts";
 import { fullCopierTrialFrom } from "../../state/feature-levels.ts";
 import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./copier-calibration.ts";
 import type { CopierPoint } from "./copier-controller.ts";
+import type { CopiersContext } from "./service.ts";
+import { toOwnHost } from "../../domain/printers/metered-device.ts";
 
 interface TrialOptions extends Omit<TrialRequest, "clock"> {
   readonly by: Actor;
@@ -18,7 +19,7 @@ interface TrialOptions extends Omit<TrialRequest, "clock"> {
  * copier's record.
  */
 export async function runTrial(
-  core: Core,
+  core: CopiersContext,
   copier: Copier,
   point: CopierPoint,
   { part, made, signal, by }: TrialOptions,
@@ -31,7 +32,14 @@ export async function runTrial(
     if (!copier.trial) return refuse("copier-trial-first");
   }
   const trial = await point
-    .trial((meter) => runCopierTrial(meter, { part, made, clock: core.clock, signal }))
+    .trial(async (meter) => {
+      // The operator is already on the way to the copier, so the trial does not wait for this reading.
+      const host = copier.interface === "counters" ? toOwnHost(copier.address) : "";
+      const watched = core.trialLog.begin(copier.address, { host });
+      const found = await runCopierTrial(meter, { part, made, clock: core.clock, signal });
+      if (!isRefusal(found)) watched.end({ part, made, counted: found?.counted ?? 0 });
+      return found;
+    })
     .catch(() => refuse("copier-silent", { name: title }));
   if (trial === undefined) return refuse("copier-not-counted", { name: title });
   if (isRefusal(trial)) return trial;

@@ -3,10 +3,12 @@
 import type { Core } from "../../core.ts";
 import type { Copiers } from "./copiers.ts";
 import type { Panels } from "./panel/panels.ts";
+import type { TrialLog } from "../../printing/printers/recording/trial-log.ts";
 
 export interface CopiersService {
   readonly copiers: Pick<Copiers, "point" | "running" | "propose" | "panel" | "missed">;
   readonly panels: Pick<Panels, "server" | "problem" | "sync">;
+  readonly trialLog: Pick<TrialLog, "begin">;
 }
 
 export type CopiersContext = Core & CopiersService;

@@ -12,8 +12,7 @@ import {
 } from "../../printing/printers/snmp/machine-counters.ts";
 import { copierMakers } from "../../printing/printers/snmp/makers/registry.ts";
 import { readInventory } from "../../printing/printers/snmp/reader.ts";
-import { SnmpSession } from "../../printing/printers/snmp/session.ts";
-import { deriveSnmpUser, unsealSnmpUser } from "../../printing/printers/snmp/user.ts";
+import { createAccessList } from "../../printing/printers/snmp/accesses.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { toMeterCounters } from "./billed-counters.ts";
 
@@ -54,15 +53,8 @@ async function readMakerMeter(reader: AgentReader): Promise<Partial<MeterValues>
   return undefined;
 }
 
-/** Reads with a printer's own SNMP user if it has one; else with the site's user, then with the community. */
-export function createMeterReader({ config, clock, random, guard, secrets }: StartupCore): ReadMeter {
-  const plain: SnmpDeps = { clock, random, guard, access: config.snmp };
-  const siteUser = config.snmp.user === "" ? undefined : deriveSnmpUser(config.snmp);
-  const listAccesses = ({ snmp }: MeteredDevice): SnmpDeps[] => {
-    const ownUser = snmp && unsealSnmpUser(snmp, (...sealed) => secrets.unseal(...sealed));
-    if (snmp) return ownUser ? [{ ...plain, session: new SnmpSession(ownUser, plain), isOwnUser: true }] : [];
-    return siteUser ? [{ ...plain, session: new SnmpSession(siteUser, plain) }, plain] : [plain];
-  };
+export function createMeterReader(core: StartupCore): ReadMeter {
+  const listAccesses = createAccessList(core);
   return async (device, signal) => {
     for (const access of listAccesses(device)) {
       try {

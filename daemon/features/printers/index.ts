@@ -11,6 +11,7 @@ import { announceBox } from "./mdns-announcement.ts";
 import { chooseSearchInterfaces, createPrinterAccess } from "./printer-api-adapter.ts";
 import type { PrintersService } from "./service.ts";
 import { deriveSnmpUser } from "../../printing/printers/snmp/user.ts";
+import { TrialLog } from "../../printing/printers/recording/trial-log.ts";
 
 export { buildPersonalUri, listQueueAddresses } from "./addresses.ts";
 export { handlers } from "./handlers.ts";
@@ -32,6 +33,7 @@ interface PrintersNeeds extends Pick<PrintersService, "addresses"> {
 }
 
 export interface StartedPrinters extends PrintersService {
+  readonly trialLog: TrialLog;
   /** Announces the box and its queues by DNS-SD. To be called once all listeners are open. */
   announce(): Promise<void>;
 }
@@ -45,10 +47,13 @@ export function start(core: StartupCore, needs: PrintersNeeds): StartedPrinters 
     addresses: listening,
     publicName: () => certificates.publicName,
   });
+  const trialLog = new TrialLog(core);
+  shutdown.add("trials of devices", () => trialLog.close());
   return {
+    trialLog,
     certificates,
     addresses,
-    printers: createPrinterAccess(core, printing),
+    printers: createPrinterAccess(core, printing, trialLog),
     discovery: createDiscovery({
       clock,
       random,

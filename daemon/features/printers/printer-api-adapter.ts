@@ -19,6 +19,7 @@ import { findOtherOpenPorts, type OpenPort } from "../../printing/printers/open-
 import type { PrinterMonitor } from "../../printing/printers/printer-monitor.ts";
 import type { Printing } from "../../printing/start.ts";
 import { checkFolderAddress } from "../../runtime/outgoing/address-guard.ts";
+import type { TrialLog } from "../../printing/printers/recording/trial-log.ts";
 
 export interface Printers
   extends Pick<
@@ -89,7 +90,11 @@ export const chooseSearchInterfaces = ({
   readonly config: Config;
 }): SearchedInterfaces => (isReachable(listen, config) ? allInterfaces : loopbackInterfaces);
 
-export function createPrinterAccess({ data, clock, random, log }: Core, printing: Printing): Printers {
+export function createPrinterAccess(
+  { data, clock, random, log }: Core,
+  printing: Printing,
+  trialLog: TrialLog,
+): Printers {
   const { monitor, delivery, pages, follow } = printing;
   return {
     refuses: (uri) => monitor.refuses(uri) ?? checkFolderAddress(uri, data),
@@ -102,7 +107,7 @@ export function createPrinterAccess({ data, clock, random, log }: Core, printing
     openPorts: (printer) => findOtherOpenPorts(printer, printing.guard, clock),
     counted: (device) => pages.of(device),
     probe: (name) => monitor.probeAndTrust(name),
-    calibrate: (name) => monitor.calibrate(name, delivery),
+    calibrate: (name) => monitor.calibrate(name, delivery, trialLog),
     testPage: (name, by) => printTestPage({ delivery, clock, random, log: log.child("printers") }, name, by),
     follow,
   };

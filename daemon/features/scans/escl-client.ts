@@ -115,6 +115,21 @@ export class EsclScanner {
     }
   }
 
+  /** Fetches the scanner's two documents for a recording, and its Server header if that calls for a quirk. */
+  async record(
+    signal: AbortSignal,
+  ): Promise<{ capabilities: string; status: string; server: string | undefined }> {
+    const fetchXml = (name: string) => this.#request(new URL(name, this.#base), { signal }, maxXmlBytes);
+    const { body, headers } = await fetchXml("ScannerCapabilities");
+    const status = await fetchXml("ScannerStatus").catch(() => undefined);
+    const hasQuirk = Object.values(findQuirks("", headers.server)).includes(true);
+    return {
+      capabilities: String(body),
+      status: String(status?.body ?? ""),
+      server: hasQuirk ? String(headers.server) : undefined,
+    };
+  }
+
   /** Reads capabilities and status. Returns undefined if the server responds but is not a scanner. */
   async #readState(signal: AbortSignal): Promise<ScannerState | undefined> {
     const response = await this.#request(new URL("ScannerCapabilities", this.#base), { signal }, maxXmlBytes);

@@ -1,8 +1,7 @@
 // Scans: received by eSCL, FTP and mail, kept encrypted, and delivered.
 
 import type { StartupCore } from "../../core.ts";
-import type { ScansService } from "./service.ts";
-import { type ScansStart, startScans } from "./start-scans.ts";
+import { type ScansStart, type StartedScans, startScans } from "./start-scans.ts";
 
 export { handlers } from "./handlers.ts";
 export type { ScannerSignIn } from "./scan-evidence.ts";
@@ -14,9 +13,9 @@ export {
 } from "./scanner-mail.ts";
 export type { Scan } from "./scan-store.ts";
 export type { ScansService } from "./service.ts";
+export type { StartedScans };
 
 type ScansNeeds = Pick<ScansStart, "printing" | "visits" | "stay" | "copiers" | "others">;
 
-export const start = async (core: StartupCore, needs: ScansNeeds): Promise<ScansService> => ({
-  scans: await startScans({ ...core, ...needs }),
-});
+export const start = (core: StartupCore, needs: ScansNeeds): Promise<StartedScans> =>
+  startScans({ ...core, ...needs });

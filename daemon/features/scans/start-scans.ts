@@ -31,6 +31,7 @@ import { Scans } from "./scans.ts";
 import { TerminalScans } from "./terminal-scans.ts";
 import { MailedScans } from "./mailed-scans.ts";
 import { ScanEvidenceLog } from "./scan-evidence.ts";
+import { type EsclParts, EsclScanner } from "./escl-client.ts";
 
 export interface ScansStart
   extends Pick<
@@ -60,7 +61,13 @@ export interface ScansStart
 /** Number of ports for passive FTP data connections, starting at the configured `ftpDataPort`. */
 const dataPortCount = 100;
 
-export async function startScans(parts: ScansStart): Promise<Scanning> {
+export interface StartedScans {
+  readonly scans: Scanning;
+  /** Returns the client for the eSCL service at an address. */
+  readonly openScanner: (address: string) => EsclScanner;
+}
+
+export async function startScans(parts: ScansStart): Promise<StartedScans> {
   const { data, config, secrets, printing, visits, clock, random, shutdown } = parts;
   const log = parts.log.child("scans");
   const store = await ScanStore.open({
@@ -105,22 +112,20 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
     title: (service) => say(config.language, `copier.title.${service}`),
   });
   shutdown.add("bookings of scans", () => bookings.close());
-  const trust = await openTrust(join(data, "scanner-certificates.json"));
+  const esclParts = await openEsclParts(parts);
   const notices = new ScanNotices({ ...parts, peers: parts.others?.peers, log });
   const terminal = new TerminalScans({
     scans,
     visits,
-    clock,
     log,
     stay: parts.stay,
     notices,
-    closed: (port) => printing.guard.at(port),
-    accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
+    ...esclParts,
   });
   shutdown.add("scans at terminals", async () => terminal.close());
   const scannerAt = (address: string): Promise<Scanner | undefined> => findScanner(parts, address);
   const port = await startFtpIfConfigured(parts, scans, log);
-  return Object.assign(scans, {
+  const scanning = Object.assign(scans, {
     terminal,
     evidence,
     mailed,
@@ -132,6 +137,16 @@ export async function startScans(parts: ScansStart): Promise<Scanning> {
     scannerAt,
     ftpAddress: () => (port === undefined ? undefined : `ftp://${config.scans.ftp?.host}:${port}`),
   });
+  return { scans: scanning, openScanner: (address) => new EsclScanner(address, esclParts) };
+}
+
+async function openEsclParts({ data, clock, printing }: ScansStart): Promise<EsclParts> {
+  const trust = await openTrust(join(data, "scanner-certificates.json"));
+  return {
+    clock,
+    closed: (port) => printing.guard.at(port),
+    accept: (authority, fingerprint) => trust.accept(authority, fingerprint),
+  };
 }
 
 async function startFtpIfConfigured(parts: ScansStart, scans: Scans, log: Log): Promise<number | undefined> {

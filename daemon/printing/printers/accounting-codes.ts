@@ -91,6 +91,7 @@ export function withAccountingCodes(
   return {
     status: (signal) => device.status(signal),
     identify: device.identify,
+    record: device.record,
     recall: (...args) => device.recall(...args),
     async capabilities(signal) {
       const capabilities = await device.capabilities(signal);

@@ -26,6 +26,8 @@ import { type DeviceDeps, openPrinter } from "./drivers/registry.ts";
 import { isHostBased } from "./drivers/usb.ts";
 import type { PageCounts } from "./hourly-counter-log.ts";
 import { type SnmpUser, unsealSnmpUser } from "./snmp/user.ts";
+import type { TrialLog } from "./recording/trial-log.ts";
+import { toOwnHost } from "../../domain/printers/metered-device.ts";
 
 export interface PrinterCondition {
   readonly name: PrinterName;
@@ -243,6 +245,7 @@ export class PrinterMonitor {
   async calibrate(
     name: PrinterName,
     delivery: Pick<Delivery, "runExclusive">,
+    trialLog?: Pick<TrialLog, "begin">,
   ): Promise<CountingProfile | Refusal> {
     const { clock, random } = this.#deps;
     const signal = clock.timeout(calibrationTimeoutMs);
@@ -250,9 +253,16 @@ export class PrinterMonitor {
     const refuseCalibration = (reason: string): Refusal => refuse("printer-not-calibrated", { name, reason });
     if (this.#watch.isReplaced(name)) return refuseCalibration("printer-replaced");
     const result = await delivery
-      .runExclusive(name, signal, (device) =>
-        calibrate({ device, clock, reference }, { progress: () => {}, signal }),
-      )
+      .runExclusive(name, signal, async (device) => {
+        const uri = this.addressOf(name);
+        const snmp = this.#deps.accounting.query({ name: "printer", printer: name })?.snmp;
+        const watched = trialLog?.begin(uri, { host: toOwnHost(deviceOf({ uri })), snmp });
+        await watched?.ready;
+        const found = await calibrate({ device, clock, reference }, { progress: () => {}, signal });
+        const { impressions, sheets } = found.evidence ?? {};
+        watched?.end({ part: "calibration", counted: impressions, sheets, failure: found.why });
+        return found;
+      })
       .catch((error: unknown) => {
         if (!isFault(error) || error.trouble === undefined) throw error;
         this.#deps.log.warn("printer not calibrated", { printer: name, error });

@@ -13,6 +13,7 @@ import { CopierForm } from "./copier-form.tsx";
 import { CopierPanel } from "./copier-panel.tsx";
 import { CopierTrial } from "./copier-trial.tsx";
 import { copiersQuery } from "./queries.ts";
+import { RecordingButton } from "../parts/recording.tsx";
 
 export function describeCopier({ say }: Words, { state }: SiteCopier): { tone: Tone; label: string } {
   if (state === "unknown") return { tone: state, label: say("device.unknown") };
@@ -43,6 +44,7 @@ export function CopierRecord(props: { readonly copier: SiteCopier; readonly done
           <ReloadableForm>
             <CopierForm copier={copier} done={props.done} />
           </ReloadableForm>
+          <RecordingButton device={`copiers/${copier.name}`} />
         </UnlessShared>
       </Allowed>
     </Box>

@@ -91,7 +91,7 @@ export function Aside({
   );
 }
 
-interface AsideButtonProps extends Pick<ButtonProps, "variant" | "leftSection"> {
+interface AsideButtonProps extends Pick<ButtonProps, "variant" | "leftSection" | "mt"> {
   readonly label: string;
   /** The drawer's title, if it differs from the label. */
   readonly title?: string;

@@ -1,5 +1,6 @@
-// Buttons that query a printer again, calibrate it, print a test page or remove it.
+// Buttons that query a printer again, calibrate it, print a test page, record it or remove it.
 import { Button, Menu, Text } from "@mantine/core";
+import { useState } from "react";
 import { useLocation } from "wouter";
 import type { PrinterView } from "../../../daemon/features/printers/routes/printers.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
@@ -7,6 +8,8 @@ import { callApi } from "../../shared/api.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { MoreMenu } from "../parts/record.tsx";
+import { Aside } from "../parts/drawer.tsx";
+import { Recording } from "../parts/recording.tsx";
 
 const needsCalibration = ({ evidence, singleCopies, countsNothing, uri }: PrinterView) =>
   evidence ? singleCopies : !countsNothing && !uri.startsWith("folder:");
@@ -16,6 +19,7 @@ export function usePrinterActions(printer: PrinterView) {
   const [, navigate] = useLocation();
   const { say } = useWords();
   const { name, uri, price, comment = "", title = "" } = printer;
+  const [isRecording, setRecording] = useState(false);
   const params = { printer: name };
   const savePrinter = (extra: { kept?: string; keepsDevice?: boolean }) =>
     callApi("PUT /api/v1/printers/{printer}", { params, body: { uri, price, title, comment, ...extra } });
@@ -61,6 +65,7 @@ export function usePrinterActions(printer: PrinterView) {
             {label}
           </Menu.Item>
         ))}
+        <Menu.Item onClick={() => setRecording(true)}>{say("recording.title")}</Menu.Item>
         <Menu.Item c="var(--quoin-danger)" onClick={() => press(remove)}>
           {say("admin.remove")}
         </Menu.Item>
@@ -74,6 +79,9 @@ export function usePrinterActions(printer: PrinterView) {
       {testPage.data && <Text role="status">{say("test-page.printed", { name: title || name })}</Text>}
       {refresh.data && !refresh.data.reached && <Text role="status">{refresh.data.sentence}</Text>}
       <ProblemNotice error={refresh.error ?? calibrate.error ?? testPage.error ?? remove.error} />
+      <Aside title={say("recording.title")} close={() => setRecording(false)}>
+        {isRecording && <Recording device={`printers/${name}`} />}
+      </Aside>
     </>
   );
   return { buttons, outcome };

@@ -17,6 +17,7 @@ import { RecognitionSwitch } from "./recognition-switch.tsx";
 import { ScanTargets } from "./scan-targets.tsx";
 import { ScannerForm } from "./scanner-form.tsx";
 import { SettingLink } from "../parts/setting-link.tsx";
+import { RecordingButton } from "../parts/recording.tsx";
 
 type Scan = Answer<"GET /api/v1/scans">["scans"][number];
 
@@ -57,7 +58,12 @@ export function ScansPage() {
         <ScannerForm done={aside.close} />
       </Aside>
       <Aside title={selected?.title ?? selected?.name ?? ""} close={aside.close}>
-        {selected && <ScannerForm key={selected.name} scanner={selected} done={aside.close} />}
+        {selected && (
+          <>
+            <ScannerForm key={selected.name} scanner={selected} done={aside.close} />
+            <RecordingButton device={`scanning/scanners/${selected.name}`} />
+          </>
+        )}
       </Aside>
     </>
   );

@@ -12,6 +12,8 @@ import type { Supply } from "../../../domain/printers/printer-supply.ts";
 import type { LifeCount } from "../../../domain/printers/printing.ts";
 import type { PrinterTrouble } from "../../../runtime/faults.ts";
 import type { IppMeter } from "./ipp-meter.ts";
+import type { PjlMessage } from "./pjl-messages.ts";
+import type { Attribute, Message } from "../../../ipp-protocol/message.ts";
 
 export interface PrinterStatus {
   readonly state: "idle" | "processing" | "stopped";
@@ -119,11 +121,25 @@ export interface JobWatcher {
   readonly signal: AbortSignal;
 }
 
+/** What a printer says of itself, before any of it is interpreted or filtered. */
+export interface RawAnswers {
+  readonly ipp?: {
+    readonly version: Message["version"];
+    readonly attributes: readonly Attribute[];
+    readonly byFormat: ReadonlyMap<string, readonly Attribute[]>;
+  };
+  readonly pjl?: readonly PjlMessage[] | undefined;
+  /** Why the answers are missing or incomplete. */
+  readonly trouble?: string;
+}
+
 export interface PrinterDevice {
   capabilities(signal: AbortSignal): Promise<Capabilities>;
   status(signal: AbortSignal): Promise<PrinterStatus>;
   /** Asks only which device answers, without opening a raw port. Absent if the driver cannot. */
   readonly identify?: ((signal: AbortSignal) => Promise<SeenDevice | undefined>) | undefined;
+  /** Asks the printer for a recording, while no job prints. Absent if the driver has nobody to ask. */
+  readonly record?: ((signal: AbortSignal) => Promise<RawAnswers>) | undefined;
   /**
    * Sends the job and watches it to its final state. Throws Fault printer-failed only before the first byte;
    * later failures are reported in the evidence.

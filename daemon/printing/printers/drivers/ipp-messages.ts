@@ -150,6 +150,9 @@ export const buildCapabilitiesRequest = (requester: Requester): Message =>
   buildRequest(operations.getPrinterAttributes, requester, {
     operation: requestedAttributes(...capabilityAttributes),
   });
+/** Builds the Get-Printer-Attributes request for all that a printer tells. */
+export const buildFullRequest = (requester: Requester): Message =>
+  buildRequest(operations.getPrinterAttributes, requester, { operation: requestedAttributes("all") });
 /** Builds the Get-Printer-Attributes request for what a printer can do with one format. */
 export const buildFormatRequest = (requester: Requester, format: string): Message =>
   buildRequest(operations.getPrinterAttributes, requester, {

@@ -34,18 +34,17 @@ import {
 } from "./ipp-messages.ts";
 import { cancelJobAndConfirm, type WatchResult, waitForLateCounters, watchJob } from "./ipp-watch.ts";
 import { toPlainAscii, truncateToBytes } from "./printer-text.ts";
+import { recordIppAnswers } from "./ipp-recording.ts";
 
 export function createIppPrinter(uri: string, deps: IppDeps): PrinterDevice {
   const client = new IppPrinterClient(uri, deps);
   return {
     async capabilities(signal) {
       const general = await fetchCapabilities(client, signal);
-      const formats = sentFormats.flatMap(
-        (format) => general.formats.find((each) => each.toLowerCase() === format.toLowerCase()) ?? [],
-      );
-      return capabilitiesOf(await narrowByFormats(client, general, formats, signal));
+      return capabilitiesOf(await narrowByFormats(client, general, listSentFormats(general), signal));
     },
     status: (signal) => client.status(signal),
+    record: (signal) => recordIppAnswers(client, listSentFormats, signal),
     identify: async (signal) => (await client.status(signal)).device,
     print: async (order, watcher) => {
       const retryWhileBusy = createBusyRetry(client, watcher);
@@ -117,6 +116,9 @@ async function fetchCapabilities(
 
 /** The formats that the box may send to a printer. */
 const sentFormats: readonly string[] = [...producibleFormats, "image/jpeg"];
+
+const listSentFormats = ({ formats }: Capabilities): string[] =>
+  sentFormats.flatMap((format) => formats.find((each) => each.toLowerCase() === format.toLowerCase()) ?? []);
 
 const dependsOnFormat = ({ ticket }: PrintOrder): boolean =>
   ticket.copies > 1 || ticket.sides !== "one-sided" || ticket.numberUp > 1 || ticket.pageRanges !== undefined;

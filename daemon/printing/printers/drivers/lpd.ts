@@ -66,6 +66,7 @@ export function createLpdPrinter(
       return reported?.capabilities ?? line.able?.capabilities ?? server.assumed;
     },
     status: (signal) => fetchQueueState(server, signal),
+    record: async (signal) => ({ pjl: (await queryPjl(server, signal))?.response }),
     print: (order, watcher) => print(server, order, watcher),
     recall: (reference, handle, watcher) => recallRawJob(line, reference, handle, watcher),
   };

@@ -2,7 +2,7 @@
 // since the box started. Most such printers accept one connection at a time, so nothing else is allowed to
 // query the printer while a job is connected.
 import type { Clock } from "../../../runtime/clock.ts";
-import type { PrinterStatus } from "./driver-interface.ts";
+import type { PrinterStatus, RawAnswers } from "./driver-interface.ts";
 import { buildInfoQuery, type PjlInfoCategory } from "./pjl.ts";
 import {
   defaultPjlAbilities,
@@ -107,6 +107,17 @@ export class RawPrinterPort {
     if (messages) this.able = readPjlAbilities(toPjlReport(messages), this.clock.now(), this.assumed);
     this.talks = messages !== undefined || this.talks === true;
     return { ...(this.able ?? this.assumed), response: messages };
+  }
+
+  async record(signal: AbortSignal): Promise<RawAnswers> {
+    if (this.isMute) return { trouble: "not-set-up" };
+    const connection = await this.open(signal);
+    const echo = this.sendQuery(connection, ...allInfoCategories);
+    return {
+      pjl: await this.readResponse(connection, echo, pjlResponseTimeoutMs, signal).finally(() =>
+        connection.finish(),
+      ),
+    };
   }
 
   async status(signal: AbortSignal): Promise<PrinterStatus> {

@@ -53,6 +53,7 @@ export function createRawDevice(port: RawPrinterPort): PrinterDevice {
       }
     },
     status: (signal) => port.status(signal),
+    record: (signal) => port.record(signal),
     print: (order, watcher) =>
       (order.original?.raw || (order.original && port.isMute) ? printBytes : print)(port, order, watcher),
     recall: (reference, handle, watcher) => recallRawJob(port, reference, handle, watcher),

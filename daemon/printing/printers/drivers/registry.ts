@@ -46,7 +46,7 @@ type Opener = (uri: URL, deps: DeviceDeps) => PrinterDevice;
  * Reads the box id from a `localhost` printer's URI (ipp-usb or CUPS). It is needed because every box has its
  * own `localhost`.
  */
-const owningBoxOf = ({ hostname, search }: URL): string | undefined =>
+export const owningBoxOf = ({ hostname, search }: URL): string | undefined =>
   hostname === "localhost" ? /^\?box=([\w-]{1,64})$/.exec(search)?.[1] : undefined;
 
 /**

@@ -80,6 +80,11 @@ export class BerReader {
     return this.#bytes[this.#at] ?? 0;
   }
 
+  /** Whether the next element is a Counter32 or a Counter64. */
+  get isCounter(): boolean {
+    return this.tag === 0x41 || this.tag === 0x46;
+  }
+
   get rest(): Uint8Array {
     return this.#bytes.subarray(this.#at);
   }

@@ -25,6 +25,7 @@ export type SnmpRows = ReadonlyMap<string, readonly SnmpValue[]>;
 export interface Binding {
   readonly oid: string;
   readonly value: SnmpValue;
+  readonly isCounter?: true;
 }
 
 export interface SnmpResponse {
@@ -82,7 +83,11 @@ export function readPdu(message: BerReader, tag: number): SnmpResponse {
   const bindings: Binding[] = [];
   while (list.more) {
     const binding = list.inside(berTags.sequence);
-    bindings.push({ oid: binding.oid(), value: binding.value() });
+    bindings.push({
+      oid: binding.oid(),
+      ...(binding.isCounter && { isCounter: true }),
+      value: binding.value(),
+    });
   }
   return { requestId, error, bindings };
 }

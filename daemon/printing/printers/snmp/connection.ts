@@ -156,6 +156,16 @@ export class SnmpConnection {
     return rows;
   }
 
+  /** Yields every instance below an OID, in order. */
+  async *walk(branch: string): AsyncGenerator<Binding> {
+    for (let at = branch; ; ) {
+      const [next] = await this.#getNext([at]);
+      if (!next?.oid.startsWith(`${branch}.`) || !isAfter(next.oid, at)) return;
+      yield next;
+      at = next.oid;
+    }
+  }
+
   /** Reads the values of single instances, in the order of `oids`. */
   async values(oids: readonly string[]): Promise<readonly SnmpValue[]> {
     const bindings = await this.#getNext(oids.map(precedingOid));

@@ -69,6 +69,7 @@ export function withSnmpAgent(
       const shouldReport = refusal !== undefined && (refusal !== "snmp-locked" || !full.supplies?.length);
       return shouldReport ? { ...full, snmp: refusal } : full;
     },
+    record: device.record,
     print: (order, watcher) => tracker.print(order, watcher),
     recall: (reference, handle, watcher) => device.recall(reference, handle, watcher),
   };

@@ -23,6 +23,7 @@ export const setUpTrials: Trials = {
   }),
   "PUT /copiers/{copier}": ({ printer, site }) =>
     ofSite({ printer, terminal: site, address: `${site}.example`, interface: "codes" }),
+  "POST /copiers/{copier}/recording": () => ofSite(),
   "POST /copiers/proposal": ({ box }) => {
     Object.assign(box.deps.copiers, { propose: async () => ({ name: "ricoh", title: "Ricoh" }) });
     return { ...ofSite({ address: "copier.example" }), isOwn: true };

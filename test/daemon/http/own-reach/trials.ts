@@ -165,6 +165,7 @@ const printerTrials: Trials = {
   "GET /printers/{printer}/rerouting": () => ({ status: 409 }),
   "DELETE /printers/{printer}": ofSpare,
   ...all(["POST /printers/{printer}/test-page", "POST /printers/{printer}/calibration"], ofPrinter),
+  "POST /printers/{printer}/recording": ofPrinter,
   "PUT /leases/{printer}": () => ({
     only: "sites",
     body: { starts: "2025-01-01", ends: "2028-12-31", rent: 4_500_000, blackPerThousand: 38_500 },

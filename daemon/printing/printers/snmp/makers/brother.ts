@@ -29,6 +29,7 @@ export const brother: CopierMaker = {
   name: "brother",
   title: "Brother",
   objects: `${enterprisesOid}.2435`,
+  counterBranches: ["2435.2.3.9.4.2.1.5.5.8", "2435.2.3.9.4.2.1.5.5.52", "2435.2.3.9.4.2.1.5.5.54"],
   lateMs: 10_000,
   layouts: [layout],
 };

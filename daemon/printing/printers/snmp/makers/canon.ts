@@ -82,6 +82,7 @@ export const canon: CopierMaker = {
   name: "canon",
   title: "Canon",
   objects: `${enterprisesOid}.1602`,
+  counterBranches: ["1602.1.11.1", "1602.1.11.2"],
   lateMs: 8_000,
   layouts: [
     createNumberedLayout("canon", allCounters),

@@ -35,6 +35,7 @@ export const epson: CopierMaker = {
   name: "epson",
   title: "Epson",
   objects: `${enterprisesOid}.1248`,
+  counterBranches: ["1248.1.2.2.6.1", "1248.1.2.2.27.1", "1248.1.2.2.27.6"],
   lateMs: 10_000,
   layouts: [layout],
   locateMachine: async (source) => {

@@ -18,6 +18,7 @@ export const hp: CopierMaker = {
   name: "hp",
   title: "HP",
   objects: `${enterprisesOid}.11.2.3.9`,
+  counterBranches: ["11.2.3.9.4.2.1.4.1.2"],
   lateMs: 10_000,
   layouts: [samsungLayout, totals],
   usual: totals,

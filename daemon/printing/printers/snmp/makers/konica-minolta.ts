@@ -28,6 +28,7 @@ export const konicaMinolta: CopierMaker = {
   title: "Konica Minolta",
   brands: ["Develop"],
   objects: `${enterprisesOid}.18334`,
+  counterBranches: ["18334.1.1.1.5.7.2"],
   lateMs: 5_000,
   layouts: [layout],
   locateMachine: () => {

@@ -93,6 +93,7 @@ export const kyocera: CopierMaker = {
   title: "Kyocera",
   brands: ["Copystar", "Utax", "Triumph-Adler"],
   objects: `${enterprisesOid}.1347`,
+  counterBranches: ["1347.42.3.1", "1347.42.2.1", "1347.46.10.1"],
   lateMs: 5_000,
   layouts: [byColor, blackOnly],
   locateMachine,

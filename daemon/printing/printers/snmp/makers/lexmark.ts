@@ -52,6 +52,7 @@ export const lexmark: CopierMaker = {
   title: "Lexmark",
   brands: ["Dell"],
   objects: `${enterprisesOid}.641`,
+  counterBranches: ["641.6.4.2", "641.6.4.3"],
   lateMs: 10_000,
   layouts: [layout],
   locateMachine: async (source) => {

@@ -72,6 +72,11 @@ export interface CopierMaker {
   readonly brands?: readonly string[];
   /** The prefix of this manufacturer's sysObjectID. */
   readonly objects: string;
+  /**
+   * The tables, or groups of tables, below `enterprises` that hold the machine's counters and nothing about
+   * people. A recording of the device keeps all their numbers.
+   */
+  readonly counterBranches: readonly string[];
   /** How long the counters may lag behind the printed pages. */
   readonly lateMs: number;
   /**

@@ -28,6 +28,7 @@ export const oki: CopierMaker = {
   name: "oki",
   title: "OKI",
   objects: `${enterprisesOid}.2001`,
+  counterBranches: ["2001.1.1.1.1.11.1.10.170"],
   lateMs: 10_000,
   layouts: [layout],
 };

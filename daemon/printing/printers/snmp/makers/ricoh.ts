@@ -50,6 +50,7 @@ export const ricoh: CopierMaker = {
   title: "Ricoh",
   brands: ["Gestetner", "Lanier", "Savin", "NRG", "Nashuatec"],
   objects: `${enterprisesOid}.367`,
+  counterBranches: ["367.3.2.1.2.19"],
   lateMs: 8_000,
   layouts: [layout],
   locateMachine: async (source) => {

@@ -70,6 +70,7 @@ export const samsung: CopierMaker = {
   name: "samsung",
   title: "Samsung",
   objects: `${enterprisesOid}.236`,
+  counterBranches: ["236.11.5.11.53.11.2"],
   lateMs: 10_000,
   layouts: [samsungLayout],
 };

@@ -37,6 +37,7 @@ export const sharp: CopierMaker = {
   name: "sharp",
   title: "Sharp",
   objects: `${enterprisesOid}.2385`,
+  counterBranches: ["2385.1.1.19.2"],
   lateMs: 8_000,
   layouts: [layout],
   locateMachine: () => ({

@@ -15,6 +15,7 @@ export const standardMaker: CopierMaker = {
   name: "standard",
   title: "Printer MIB",
   objects: "1.3.6.1",
+  counterBranches: [],
   lateMs: 10_000,
   layouts: [layout],
 };

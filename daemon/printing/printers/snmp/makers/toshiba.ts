@@ -46,6 +46,7 @@ export const toshiba: CopierMaker = {
   title: "Toshiba",
   brands: ["OKI MC7xx"],
   objects: `${enterprisesOid}.1129`,
+  counterBranches: ["1129.2.3.50.1.3.21.6"],
   lateMs: 8_000,
   layouts: [layout],
   locateMachine: () => ({

@@ -1,0 +1,58 @@
+// Handlers that record a device and answer with the file. The box neither keeps it nor sends it anywhere.
+import { countingOf, type Printer, protocolOf } from "../../domain/printers/printing.ts";
+import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
+import type { FileAnswer, Handlers } from "../../http/handler.ts";
+import { type Language, say } from "../../words/index.ts";
+import { type Recording, writeRecording } from "./file-format.ts";
+import { completeMachine, findNamed, type MachineNames } from "./machine.ts";
+import type { routes } from "./routes.ts";
+import type { RecordingsContext } from "./service.ts";
+
+interface RecordingCall {
+  readonly params: MachineNames;
+  readonly language: Language;
+  readonly signal: AbortSignal;
+}
+
+const record =
+  (kind: keyof MachineNames) =>
+  async (
+    context: RecordingsContext,
+    { params, language, signal }: RecordingCall,
+  ): Promise<FileAnswer | Refusal> => {
+    const named = findNamed(context, params);
+    if (!named[kind]) return notFound(kind, params[kind] ?? "");
+    const machine = completeMachine(context, named);
+    const answers = await context.recordMachine(machine, signal);
+    if (isRefusal(answers)) return answers;
+    const hasAnswered = answers.ipp ?? answers.pjl ?? answers.snmp ?? answers.escl;
+    const text = writeRecording({
+      quoinRecording: 1,
+      version: context.version,
+      notice: [
+        say(language, hasAnswered ? "recording.kept" : "recording.silent"),
+        say(language, "recording.legend"),
+      ],
+      printer: machine.printer && describePrinter(machine.printer),
+      copier: machine.copier,
+      ...answers,
+    });
+    return { name: "quoin-recording.json", type: "application/json", body: Buffer.from(text) };
+  };
+
+function describePrinter(printer: Printer): Recording["printer"] {
+  const options = [...new URL(printer.uri).searchParams].filter(([name]) =>
+    ["takes", "color", "duplex"].includes(name),
+  );
+  return {
+    protocol: protocolOf(printer.uri),
+    options: String(new URLSearchParams(options)),
+    counting: countingOf(printer),
+  };
+}
+
+export const handlers: Handlers<typeof routes, RecordingsContext> = {
+  "POST /api/v1/printers/{printer}/recording": record("printer"),
+  "POST /api/v1/copiers/{copier}/recording": record("copier"),
+  "POST /api/v1/scanning/scanners/{scanner}/recording": record("scanner"),
+};

@@ -1,0 +1,99 @@
+// Records a machine at the box that reaches it, and gathers its trials from the boxes at which they were made.
+import { z } from "zod";
+import type { ClusterAccess } from "../../boxes/engine.ts";
+import { readJson } from "../../boxes/voter-calls.ts";
+import type { BoxRecord } from "../../domain/boxes/box.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { owningBoxOf } from "../../printing/printers/drivers/registry.ts";
+import { loggedTrial, type TrialLog } from "../../printing/printers/recording/trial-log.ts";
+import { type AskingParts, askDevice, askTimeoutMs } from "./ask-device.ts";
+import { type DeviceAnswers, deviceAnswers, type Recording } from "./file-format.ts";
+import { findNamed, type Machine, type MachineNames, machineNames } from "./machine.ts";
+
+export interface RecorderParts extends AskingParts {
+  readonly trialLog: Pick<TrialLog, "list">;
+  readonly clustered: ClusterAccess | undefined;
+}
+
+/** What one box knows of a machine without asking it. */
+const survey = z.object({ reachesPrinter: z.boolean(), trials: z.array(loggedTrial) });
+type Survey = z.output<typeof survey>;
+
+const peerTimeoutMs = 5_000;
+
+const namesOf = ({ printer, copier, scanner }: Machine): MachineNames => ({
+  printer: printer?.name,
+  copier: copier?.name,
+  scanner: scanner?.name,
+});
+
+export async function recordMachine(
+  parts: RecorderParts,
+  machine: Machine,
+  signal: AbortSignal,
+): Promise<(DeviceAnswers & Pick<Recording, "trials">) | Refusal> {
+  const others = parts.accounting
+    .query({ name: "boxes" })
+    .filter(({ id, removed, awaited }) => id !== parts.box && !removed && !awaited);
+  const [own, ...surveys] = await Promise.all([
+    surveyMachine(parts, machine),
+    ...others.map(({ id }) =>
+      parts.clustered?.peers
+        .call(id, "device-survey", { body: namesOf(machine), signal, timeoutMs: peerTimeoutMs })
+        .then(async (reply) => survey.parse(await reply.json()))
+        .catch(() => undefined),
+    ),
+  ]);
+  const owner = (machine.printer && owningBoxOf(new URL(machine.printer.uri))) ?? machine.copier?.box;
+  const other = others.find(({ id }, at) =>
+    owner ? id === owner : !own.reachesPrinter && surveys[at]?.reachesPrinter,
+  );
+  const answers = await (other
+    ? askThrough(other, parts, machine, signal)
+    : askDevice(parts, machine, signal));
+  if (isRefusal(answers)) return answers;
+  const oldestFirst = [own, ...surveys].flatMap((each) => each?.trials ?? []).sort((a, b) => a.at - b.at);
+  const trials = [...new Map(oldestFirst.map((trial) => [trial.part, trial])).values()];
+  if (surveys.includes(undefined)) answers.unanswered["trials"] = "box-silent";
+  else if (trials.length === 0) answers.unanswered["trials"] = "none-kept";
+  return { ...answers, trials };
+}
+
+async function askThrough(
+  { id, name }: BoxRecord,
+  { clustered }: RecorderParts,
+  machine: Machine,
+  signal: AbortSignal,
+): Promise<DeviceAnswers | Refusal> {
+  if (!clustered) return refuse("cluster-none");
+  const request = { body: namesOf(machine), signal, timeoutMs: askTimeoutMs + peerTimeoutMs };
+  return clustered.peers
+    .call(id, "device-answers", request)
+    .then(async (reply) => {
+      const body = await reply.json();
+      return isRefusal(body) ? body : deviceAnswers.parse(body);
+    })
+    .catch(() => refuse("box-silent", { name }));
+}
+
+async function surveyMachine(
+  { printing, trialLog }: RecorderParts,
+  { printer, copier }: Machine,
+): Promise<Survey> {
+  const state = printer ? printing.monitor.condition(printer.name).state : "unknown";
+  const addresses = [printer?.uri, copier?.address].filter((address) => address !== undefined);
+  const trials = await Promise.all(addresses.map((address) => trialLog.list(address)));
+  return { reachesPrinter: state !== "unreachable" && state !== "unknown", trials: trials.flat() };
+}
+
+/** The asking box has checked the operator's rights. Only a voter is believed about that. */
+export function serveOtherBoxes(parts: RecorderParts): void {
+  const { clustered } = parts;
+  const acts = { "device-survey": surveyMachine, "device-answers": askDevice };
+  for (const [path, act] of Object.entries(acts))
+    clustered?.peers.serve(path, async ({ node, body, signal }) => {
+      const machine = findNamed(parts, machineNames.parse(await readJson(body)));
+      const isAllowed = act === surveyMachine || clustered.voters().includes(node);
+      return { body: isAllowed ? await act(parts, machine, signal) : refuse("box-observes") };
+    });
+}

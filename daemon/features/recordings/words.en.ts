@@ -1,0 +1,19 @@
+// English texts for the recordings of devices.
+
+export const recordings = {
+  "recording.title": "Capture its answers",
+  "recording.hint":
+    "This file lets support reproduce the device, without serial numbers, addresses or names. It is sent nowhere: read it, then pass it on if you wish.",
+  "recording.asking": "Asking the device. This can take a minute.",
+  "recording.download": "Download the file",
+  "recording.kept":
+    "Only model, capabilities, state, supplies and counters are kept. Serial numbers, addresses, names, locations, jobs, address books and passwords are left out.",
+  "recording.silent": "The device gave no answer. Check that it is on, then try again.",
+  "recording.legend":
+    "“unanswered” lists what gave no answer or is not set up. “leftOut” counts the values that were removed or masked. “hidden” replaces an unknown word.",
+  "cli.help.record": "Capture a device's answers for support",
+  "cli.help.record.printer": "Save a printer's answers to a file",
+  "cli.help.record.copier": "Save a copier's answers to a file",
+  "cli.help.record.scanner": "Save a scanner's answers to a file",
+  "cli.recording.saved": "Saved as {file}, and sent nowhere. Its first lines say what did not answer.",
+} as const;

@@ -1,0 +1,106 @@
+// Records real programs and replays the file, and records a device through another box of a cluster.
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { systemClock } from "../../../daemon/runtime/clock.ts";
+import { startCopier } from "../../fakes/copier.ts";
+import { startEsclScanner } from "../../fakes/escl-scanner.ts";
+import { noIppeveprinter, startIppeveprinter } from "../../fakes/ippeveprinter.ts";
+import { startPjlPrinter } from "../../fakes/pjl-printer.ts";
+import { startFakePrinter } from "../../fakes/printer.ts";
+import { startRecordedAgent } from "../../fakes/recorded-agent.ts";
+import { scannedPage } from "../../fakes/scanned-page.ts";
+import { exercise, type PlayedDevice, startBoxFor } from "../../recordings/exercise.ts";
+import { tapIpp } from "../../recordings/ipp-tap.ts";
+import { collectLines, parseRecording, replay } from "../../recordings/replay.ts";
+import { needs } from "../../setup/tools.ts";
+import { furnishBox, type TestBox } from "../box-process.ts";
+import { formCluster, startBoxes, until } from "../boxes.ts";
+
+async function record(box: TestBox, kind: string, name: string): Promise<string> {
+  const file = join(box.data, `${name}.json`);
+  await box.quoin("record", kind, name, file);
+  return readFile(file, "utf8");
+}
+
+const replayWithoutNotes = async (text: string): Promise<string[]> =>
+  (await collectLines(replay(parseRecording(text)))).filter((line) => !line.startsWith("note"));
+
+test("a box reads, sends and charges the same with snmpd and ippeveprinter as with their recording", {
+  skip: needs("snmpd") || noIppeveprinter(),
+}, async () => {
+  await using stack = new AsyncDisposableStack();
+  const copier = stack.adopt(await startCopier("ricoh"), (each) => each.close());
+  const printer = stack.adopt(await startIppeveprinter({ duplex: true }), (each) => each.close());
+  const counts = { copy: 12_000, "copy-a3": 0 };
+  await copier.set(counts);
+  const device: PlayedDevice = {
+    snmpPort: copier.port,
+    printer: { ...stack.use(await tapIpp(printer.uri)), isCalibrated: true },
+    scanner: stack.use(await startEsclScanner(scannedPage)),
+    copier: {
+      profile: "ricoh",
+      trials: [
+        { part: "counted", made: 3, press: () => copier.press({ copy: 3 }) },
+        { part: "a3", made: 1, press: () => copier.press({ "copy-a3": 1 }) },
+      ],
+      // The operator walks to the copier.
+      awaitTrial: () => systemClock.sleep(4_000),
+    },
+  };
+  const box = await startBoxFor(device, stack);
+  const live = await collectLines(exercise(box, device));
+  assert.match(live.join("\n"), /priced trial counted: copy completed, sides 3, in colour 0, charged 0\.12/);
+  assert.match(live.join("\n"), /sent +2 two-sided copies: .*two-sided-long-edge/);
+
+  await copier.set(counts);
+  const text = await record(box, "printer", "hall");
+  assert.doesNotMatch(text, /127\.0\.0\.1|localhost|urn:|:\/\/|SIM-100|4509a320|amelie|hall|public/);
+  assert.deepEqual(parseRecording(text).unanswered, { pjl: "not-set-up" });
+  assert.deepEqual(await replayWithoutNotes(text), live);
+});
+
+test("a PJL printer without SNMP is replayed as it answered, and its file says that SNMP was silent", async () => {
+  await using stack = new AsyncDisposableStack();
+  const printer = stack.adopt(await startPjlPrinter(), (each) => each.close());
+  const device: PlayedDevice = {
+    snmpPort: stack.use(await startRecordedAgent(undefined)).port,
+    printer: { uri: `socket://127.0.0.1:${printer.port}`, isCalibrated: true, takeSent: () => [] },
+    copier: undefined,
+    scanner: undefined,
+  };
+  const box = await startBoxFor(device, stack);
+  const live = await collectLines(exercise(box, device));
+  const text = await record(box, "printer", "hall");
+  assert.equal(parseRecording(text).unanswered["snmp"], "no-answer");
+  const replayed = await replayWithoutNotes(text);
+  const withoutSent = (lines: string[]) => lines.filter((line) => !line.startsWith("sent"));
+  assert.deepEqual(withoutSent(replayed), withoutSent(live));
+  assert.match(replayed.join("\n"), /SET QTY=2; SET DUPLEX=ON/);
+});
+
+test("a voter records a printer at another box with its calibration there, and an observer may not", {
+  skip: needs("etcd"),
+}, async (t) => {
+  const printer = await startFakePrinter();
+  t.after(() => printer.close());
+  await using boxes = await startBoxes(2);
+  await formCluster(boxes, 1);
+  const [voter, observer] = [boxes.at(0), boxes.at(1)];
+  const uriAt = ({ ready }: TestBox): string => `ipp://localhost:${printer.port}/ipp/print?box=${ready.box}`;
+  await furnishBox(voter, uriAt(observer));
+  await voter.quoin("printer", "add", "office", "--uri", uriAt(voter));
+  await until(() => observer.quoin("printer", "show", "office"), "the observer knows the printers");
+  await observer.quoin("printer", "calibrate", "hall");
+
+  const { ipp, trials } = parseRecording(await record(voter, "printer", "hall"));
+  assert.deepEqual(ipp?.attributes["color-supported"], [[0x22, true]]);
+  assert.deepEqual(
+    trials.map(({ part, counted }) => [part, counted]),
+    [["calibration", 6]],
+  );
+  await assert.rejects(record(observer, "printer", "office"), /box-observes/);
+  await observer.stop();
+  await assert.rejects(record(voter, "printer", "hall"), /box-silent/);
+});

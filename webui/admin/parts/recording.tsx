@@ -1,0 +1,39 @@
+// Records a device's answers, and shows the whole file before it is downloaded.
+import { Button, Code, Stack, Text } from "@mantine/core";
+import { useEffect } from "react";
+import { useAction } from "../../shared/actions.ts";
+import { downloadBlob, fetchFile } from "../../shared/download.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
+import { useWords } from "../../shared/words.tsx";
+import { AsideButton } from "./drawer.tsx";
+
+interface Props {
+  readonly device: `${"printers" | "copiers" | "scanning/scanners"}/${string}`;
+}
+
+export function Recording({ device }: Props) {
+  const { say } = useWords();
+  const record = async () => {
+    const file = await fetchFile(`/api/v1/${device}/recording`, {});
+    return { ...file, text: await file.content.text() };
+  };
+  const { mutate, data, error } = useAction(record, { refetch: false });
+  useEffect(() => mutate(), [mutate]);
+  if (error) return <ProblemNotice error={error} />;
+  if (!data) return <Text role="status">{say("recording.asking")}</Text>;
+  return (
+    <Stack>
+      <Text>{say("recording.hint")}</Text>
+      <Button onClick={() => downloadBlob(data.name, data.content)}>{say("recording.download")}</Button>
+      <Code block style={{ whiteSpace: "pre-wrap", overflowWrap: "anywhere" }}>
+        {data.text}
+      </Code>
+    </Stack>
+  );
+}
+
+export const RecordingButton = (props: Props) => (
+  <AsideButton label={useWords().say("recording.title")} mt="md">
+    <Recording {...props} />
+  </AsideButton>
+);
