@@ -166,7 +166,13 @@ async function checkReproducible(files: readonly string[]): Promise<void> {
 }
 
 requireReadableByAll(join(import.meta.dirname, "disk"));
-prepareMachine("the image", architecture, ["device-tree-compiler", "dosfstools", "fdisk", "mtools", "squashfs-tools"]);
+prepareMachine("the image", architecture, [
+  "device-tree-compiler",
+  "dosfstools",
+  "fdisk",
+  "mtools",
+  "squashfs-tools",
+]);
 await mkdir(work, { recursive: true });
 if (values.fresh) await emptyCache(packageCache);
 const files = await build(out);

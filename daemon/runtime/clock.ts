@@ -1,4 +1,5 @@
 // The only place that reads the clock and sets timers. Tests pass a clock of their own.
+import { performance as nodePerformance } from "node:perf_hooks";
 
 export interface Clock {
   /** Wall-clock time in ms since 1970. */
@@ -38,7 +39,7 @@ export const systemClock: Clock = {
 };
 
 /** Returns the total time in which the event loop was not waiting for an event, in ms. */
-export const readLoopBusyMs = (): number => performance.now() - performance.nodeTiming.idleTime;
+export const readLoopBusyMs = (): number => performance.now() - nodePerformance.nodeTiming.idleTime;
 
 /** Converts ms since 1970 to a Date, for libraries that need one. */
 export const dateOf = (ms: number): Date => new Date(ms);

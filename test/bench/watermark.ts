@@ -5,7 +5,10 @@ import { tmpdir } from "node:os";
 import type { ConversionSpec } from "../../daemon/domain/jobs/conversion-plan.ts";
 import { isRefusal } from "../../daemon/domain/refusal.ts";
 import { createConversion, type SourceDocument } from "../../daemon/printing/documents/convert/conversion.ts";
-import { type HeldDocument, streamHeldDocument } from "../../daemon/printing/documents/inspect/held-document.ts";
+import {
+  type HeldDocument,
+  streamHeldDocument,
+} from "../../daemon/printing/documents/inspect/held-document.ts";
 import { createInspection } from "../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock as clock } from "../../daemon/runtime/clock.ts";
 import { systemRandom as random } from "../../daemon/runtime/random.ts";

@@ -39,10 +39,10 @@ export interface Words {
   /** Returns a field's label, with its hint as the description. */
   readonly labelled: (key: HintedKey) => { label: string; description: string };
   /** Returns the options of a drop-down. The text of each has the key `prefix.value`. */
-  readonly optionsOf: <Prefix extends string, Value extends string>(
-    prefix: Prefix,
-    values: readonly Value[] & (`${Prefix}.${Value}` extends Key ? unknown : never),
-  ) => { value: Value; label: string }[];
+  readonly optionsOf: <Prefix extends string, const Value extends string>(
+    prefix: Prefix & (`${Prefix}.${Value}` extends Key ? unknown : never),
+    values: readonly Value[],
+  ) => { value: NoInfer<Value>; label: string }[];
   /** Formats an amount given in ten-thousandths of the currency unit. */
   readonly money: (amount: number) => string;
   /** The site's currency code, such as EUR. */
