@@ -1,7 +1,6 @@
 // The bar of keys at the foot of the screen. Its three places never move: leave, the printer, print.
 import { IconLogout } from "@tabler/icons-react";
 import type { ReactNode } from "react";
-import type { CoinValues } from "../../daemon/domain/printers/copy-offer.ts";
 import { returnSentence } from "../../daemon/words/photocopy-sentences.ts";
 import { useWords } from "../shared/words.tsx";
 import { KeyBadge, TouchButton } from "./controls.tsx";
@@ -11,7 +10,7 @@ import { usePress } from "./keys.ts";
 interface KeyBarProps {
   /** The amount that leaving returns. */
   readonly change?: number;
-  readonly slot?: CoinValues | undefined;
+  readonly slot?: Parameters<typeof returnSentence>[2];
   /** The keypad key that leaves too. */
   readonly badge?: string | undefined;
   /** What leaving does where nobody is signed in. */
