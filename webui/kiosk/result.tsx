@@ -17,13 +17,14 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
   const { say } = useWording();
   const { waiting, copies, sealed, ended } = screen;
   const areAllComplete = ended.every(isComplete);
+  const isCopierOpen = copies && screen.copied;
+  const hasRoom = !isCopierOpen || waiting === 0;
   return (
     <>
       <ScreenBody center>
-        {areAllComplete ? (
+        {!areAllComplete && <WarningEmblem />}
+        {areAllComplete && hasRoom && (
           <IconCircleCheck aria-hidden className={css.emblem} data-tone="ready" />
-        ) : (
-          <WarningEmblem />
         )}
         <ResultSummary screen={screen} whole={areAllComplete} />
         {!areAllComplete && (
@@ -37,7 +38,7 @@ export function ResultScreen({ screen }: { readonly screen: ResultState }) {
         )}
         {sealed && <p className={css.text}>{say("screen.result.sealed")}</p>}
         {waiting > 0 && <p className={css.text}>{say("screen.result.waiting", { n: waiting })}</p>}
-        {copies && screen.copied && areAllComplete && <p>{say("kiosk.result.leave")}</p>}
+        {isCopierOpen && areAllComplete && <p>{say("kiosk.result.leave")}</p>}
       </ScreenBody>
       <ButtonBar>
         {waiting > 0 && <KeyButton keys="#" icon={IconList} label={say("kiosk.result.list")} />}
