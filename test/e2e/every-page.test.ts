@@ -160,7 +160,9 @@ for (const language of isSweep ? (["fr", "en"] as const) : (["fr"] as const)) {
         if (seen.has(path)) continue;
         seen.add(path);
         await window.page.evaluate(goTo, path);
-        await waitUntilLoaded(window.page);
+        await waitUntilLoaded(window.page).catch((cause: Error) => {
+          throw new Error(`${path} did not load: ${cause.message}`, { cause });
+        });
         await t.test(`the pages under ${path} display safely for ${login}`, () =>
           checkPage(window, language, `${login}${path.replaceAll(/\W+/g, "-").slice(0, 80)}`),
         );

@@ -167,7 +167,7 @@ export const acts: readonly Act[] = [
   { name: "by-mail", at: settingGroupUrl("mail-to-print") },
   { name: "keeping", at: settingUrl("spool.holdHours"), permission: "settings.change" },
   { name: "prices", at: "/admin/prices" },
-  { name: "allowance", at: "/admin/quotas" },
+  { name: "allowance", at: "/admin/who-may-what" },
   { name: "colour", at: "/admin/who-may-what", permission: "local.change" },
   { name: "rule", at: "/admin/rules" },
   { name: "coins", at: "/admin/cash-desk", topic: "visitors" },

@@ -40,7 +40,7 @@ function RuleForm({ rule }: { readonly rule: Answer<"GET /api/v1/ledger/vat-rule
           suffix=" %"
         />
       )}
-      <ActionRow action={save} variant="filled" disabled={due === rule.due && permille === rule.permille}>
+      <ActionRow action={save} disabled={due === rule.due && permille === rule.permille}>
         {say("page.save")}
       </ActionRow>
     </Section>
