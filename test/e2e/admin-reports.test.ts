@@ -72,7 +72,7 @@ test("the audit log's entry for a price change is two clicks from the console's 
 }, async () => {
   const { page } = await consoleOn("/admin");
   await page.getByRole("link", { name: "Rapports", exact: true }).click();
-  await page.getByRole("link", { name: "Qui a modifié quoi" }).click();
+  await page.getByRole("link", { name: "Qui a fait quoi" }).click();
   await page
     .getByRole("list", { name: "Modifications" })
     .getByText(/ a .* tarif/)
