@@ -67,8 +67,8 @@ const unsearchedRoutes: Readonly<Record<string, string>> = {
   "establishment/logo": "it is a picture",
   "kiosk/simulation/sides/{side}": "it is a picture from a simulated printer",
   "me/visit": "it tells a nameless visitor a time and a code",
-  "me/visit/receipt": "it tells a nameless visitor a key",
   "me/visit/copier": "it tells a nameless visitor a time and a code",
+  "me/visit/receipt": "it tells a nameless visitor a key",
   "printers/{printer}/rerouting": "it needs a stopped printer; its jobs are searched under `jobs`",
   "sign-in-services/{service}/trial": "it needs a trial that is under way at an identity provider",
 };
