@@ -65,7 +65,7 @@ const exempt = [
   /^scan\.problem\./, // They are for people who may not change settings.
   /^(adding|trust)\.|^(discovery\.no-printer|refused\.cloud-not-told)$/, // They mean the settings of another device.
   /^mail\.(remedy|state)/, // They appear on the mail page, or in a finding that leads there.
-  /^(service\.|papers\.hint$|backup\.)/, // They describe the settings and ask for no change.
+  /^(service\.|papers\.hint$|recording\.legend$|backup\.)/, // They describe the settings and ask for no change.
   // The clock of another box is set on that box's own console.
   /^cluster\.box\.(ahead|late)$/,
 ];
