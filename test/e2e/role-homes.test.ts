@@ -85,7 +85,7 @@ test("the home page answers the question of each of the reader's roles", { skip,
   assert.equal(await page.getByText("Arts").count(), 0);
   await expectHome(
     ["director", "auditor", "cashier"],
-    "« Arts » est épuisé",
+    "« Arts » est vide",
     "Comptes en ordre",
     "Voir le comptage",
     "Dernières modifications",
