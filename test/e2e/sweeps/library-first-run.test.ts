@@ -140,8 +140,8 @@ async function release({ page, act, press, see }: Hand, box: TestBox): Promise<v
     .getByText(/Insérez/)
     .first()
     .waitFor();
-  // More than the page costs, so that the copier stays open.
-  await dropCoin(box, 1000);
+  // Enough for several copies too, so that the copier stays open.
+  await dropCoin(box, 5000);
   await press(/^Imprimer/);
 }
 
@@ -206,7 +206,7 @@ test("a new library has sold a photocopy and a patron's print after at most 35 a
   assert.ok(librarian.acts + home.acts + tablet.acts <= 35);
 
   await page.goto(new URL("/admin/reports/takings", box.ready.http).href);
-  await page.getByRole("row", { name: /Monnayeur.*Espèces 0,60\s€ 1,10\s€ 0,50\s€ 2/ }).waitFor();
+  await page.getByRole("row", { name: /Monnayeur.*Espèces 1,00\s€ 1,50\s€ 0,50\s€ 2/ }).waitFor();
   // The patron walks away, and the terminal closes the copier by itself.
   await tablet.page.getByRole("button", { name: /^Photocopier/ }).waitFor({ timeout: 40_000 });
   await tablet.picture("library-idle");
