@@ -1,5 +1,5 @@
 // Sends touches and keypad keys to the box, in order. The box decides what each means.
-import { createContext, useContext, useEffect, useState } from "react";
+import { createContext, useContext, useLayoutEffect, useState } from "react";
 import { callApi } from "../shared/api.ts";
 import { maxLengthOf } from "../shared/limits.ts";
 import { omitUndefined } from "../shared/omit-undefined.ts";
@@ -70,7 +70,8 @@ const keypadKeys: Readonly<Record<string, string>> = {
  */
 export function useKeyboard(press: Press): boolean {
   const [wasUsed, setUsed] = useState(false);
-  useEffect(() => {
+  // Listen before the screen is painted, so that the first key is not lost.
+  useLayoutEffect(() => {
     const handleKey = (event: KeyboardEvent): void => {
       if (event.ctrlKey || event.altKey || event.metaKey || event.target instanceof HTMLInputElement) return;
       const key = /^\d$/.test(event.key) ? event.key : keypadKeys[event.key];

@@ -230,7 +230,7 @@ test(
     const small = await openKioskScreen(t, box, { size: { width: 480, height: 320 }, language: "fr" });
     const keys = await small.page.locator("[data-key=leave]").boundingBox();
     await small.pick(say("fr", "kiosk.field.type"));
-    await small.press("s…9");
+    await small.press("s…0");
     await small.press(/^7$/);
     await small.picture("frame-keyboard-480");
     assert.deepEqual(await small.page.locator("[data-key=leave]").boundingBox(), keys);
