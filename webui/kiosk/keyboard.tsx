@@ -23,7 +23,7 @@ const fullLayouts = {
  */
 const compactLayers = ["abcdefghijklmnopqrstuvwxyz", `${digits}.-_@+'"!?,;:/&#*`, "\\()[]{}$%=~"] as const;
 
-/** Above a session's three keys, the smallest screen has three rows. Each set then has two halves of this size. */
+/** The smallest screen has room for only this many letters, so it shows half of the keyboard at a time. */
 const keysInHalf = 18;
 const halvedLayers = [`${compactLayers[0]}${digits}`, compactLayers.slice(1).join("").replace(digits, "")];
 

@@ -1,4 +1,4 @@
-// Lets through the known words of a device's texts, and counts all that a recording leaves out. Pure.
+// Keeps only known, harmless words of a device's answers in a recording, and counts what it removes. Pure.
 import { vocabulary } from "./vocabulary.ts";
 
 /** A word is whatever stands between spaces and common punctuation, so stray bytes are hidden with it. */

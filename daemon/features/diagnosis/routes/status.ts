@@ -46,7 +46,7 @@ export const statusView = z
      */
     selfTest: z.enum(["running", "passed", "failed"]).exactOptional(),
     memoryBytes: z.int(),
-    /** What the machine, or the limit of its container, has left. */
+    /** The free memory of the machine, or what is left under its container's limit. */
     freeMemoryBytes: z.int(),
     loop: z.object({ longestMs: z.int(), long: z.int(), totalMs: z.int() }),
     zone: z.string(),
