@@ -8,9 +8,11 @@ import { mebibyte, readFreeMemory, tightBytes } from "./free-memory.ts";
 const urgencies = ["printer", "screen", "background"] as const;
 export type Urgency = (typeof urgencies)[number];
 
-interface Need {
+export interface Need {
   readonly bytes: number;
   readonly urgency: Urgency;
+  /** Set for work that may take minutes, with about the same memory throughout. */
+  readonly isLong?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -25,11 +27,13 @@ interface Turn extends Need {
   readonly stop?: AbortController;
   /** Set if the work has run out of memory before. */
   readonly isLastTry?: boolean;
+  /** Stays set while the work lets others pass, because its process still holds memory. */
+  hasBegun?: boolean;
 }
 
 /** Everyday documents need less. They never wait behind larger ones. */
 const maxSmallBytes = 160 * mebibyte;
-/** So many small pieces of work of one urgency may always run, so that a long one holds nobody up. */
+/** So many small pieces of work of one urgency and lane may always run, so that a slow one holds nobody up. */
 const minSmallTurns = 2;
 /** Left to the daemon, to etcd and to their code, which counts as free although it is in use. */
 const reserveBytes = 128 * mebibyte;
@@ -43,11 +47,28 @@ export const maxThreadTurnMs = 60_000;
 
 export const isLargeNeed = ({ bytes }: Pick<Need, "bytes">): boolean => bytes > maxSmallBytes;
 
+type Lane = "small" | "large" | "long";
+
+/** Work keeps its order only within its lane. */
+export const chooseLane = (need: Pick<Need, "bytes" | "isLong">): Lane =>
+  need.isLong ? "long" : isLargeNeed(need) ? "large" : "small";
+
 export const createMemoryFault = (message: string): Fault =>
   new Fault("out-of-memory", message, { retry: "later" });
 
 const rankOf = ({ urgency }: Need): number => urgencies.indexOf(urgency);
 const displaced = new Error("the work made room for a print");
+
+/** Says whether `turn` would wait too long for `running`, which is a long print, or a thread that a print cannot stop. */
+const mayOvertake = (turn: Turn, running: Turn): boolean =>
+  !turn.isLong && (running.stop ? running.isLong === true && !running.isLastTry : turn.urgency === "printer");
+
+/** The least urgent work comes first; of that what has a try left, what is soon done again, and the largest. */
+const compareVictims = (a: Turn, b: Turn): number =>
+  rankOf(b) - rankOf(a) ||
+  Number(a.isLastTry) - Number(b.isLastTry) ||
+  Number(a.isLong ?? false) - Number(b.isLong ?? false) ||
+  b.bytes - a.bytes;
 
 export class MemoryTurns {
   readonly #clock: Clock;
@@ -78,9 +99,10 @@ export class MemoryTurns {
       const stop = new AbortController();
       const signal = need.signal ? AbortSignal.any([need.signal, stop.signal]) : stop.signal;
       const bytes = isLastTry ? Number.MAX_SAFE_INTEGER : need.bytes;
-      const turn: Turn = { urgency: need.urgency, bytes, signal, stop, isLastTry };
+      const turn: Turn = { ...need, bytes, signal, stop, isLastTry };
       try {
         await this.#wait(turn);
+        turn.hasBegun = true;
         return await work(signal, () => this.#wait(turn));
       } catch (error) {
         need.signal?.throwIfAborted();
@@ -127,18 +149,17 @@ export class MemoryTurns {
 
   #startWaiting(): void {
     const free = this.#waiting.size > 0 ? this.#readFree() : 0;
-    /** Small and large work each keep their order. */
-    const blockedSizes = new Set<boolean>();
+    const blockedLanes = new Set<Lane>();
     for (const [turn, start] of [...this.#waiting].sort(([a], [b]) => rankOf(a) - rankOf(b))) {
       this.#room = this.#running.size === 0 ? free : Math.max(this.#room, free);
-      if (blockedSizes.has(isLargeNeed(turn))) continue;
+      if (blockedLanes.has(chooseLane(turn))) continue;
       if (this.#mayStart(turn, free)) {
         this.#waiting.delete(turn);
         this.#running.add(turn);
         start();
       } else {
-        blockedSizes.add(isLargeNeed(turn));
-        if (turn.urgency === "printer" && isLargeNeed(turn)) this.#makeRoomForPrint();
+        blockedLanes.add(chooseLane(turn));
+        if (turn.urgency === "printer" && isLargeNeed(turn)) this.#makeRoomForPrint(turn);
       }
     }
     if (this.#running.size > 0) this.#cancelCheck ??= this.#clock.after(checkEveryMs, () => this.#check());
@@ -153,25 +174,31 @@ export class MemoryTurns {
     if (free < shortBytes) return running.length === 0;
     const promised = running.reduce((sum, { bytes }) => sum + bytes, 0);
     const left = Math.min(free, this.#room - promised) - reserveBytes;
-    if (isLargeNeed(turn)) return turn.bytes + maxSmallBytes <= left || !running.some(isLargeNeed);
-    const alike = running.filter((other) => other.urgency === turn.urgency && !isLargeNeed(other));
+    if (isLargeNeed(turn))
+      return (
+        turn.bytes + maxSmallBytes <= left ||
+        running.filter(isLargeNeed).every((other) => turn.bytes <= free && mayOvertake(turn, other))
+      );
+    const alike = running.filter(
+      (other) => other.urgency === turn.urgency && chooseLane(other) === chooseLane(turn),
+    );
     return turn.bytes <= left || alike.length < minSmallTurns;
   }
 
-  #makeRoomForPrint(): void {
-    for (const turn of this.#running)
-      if (turn.urgency !== "printer" && isLargeNeed(turn)) turn.stop?.abort(displaced);
+  /** Stops less urgent large work, unless the print would have to wait all the same. */
+  #makeRoomForPrint(print: Turn): void {
+    const large = [...this.#running].filter(isLargeNeed);
+    const stoppable = large.filter(({ urgency, stop }) => stop && urgency !== "printer");
+    if (large.every((other) => stoppable.includes(other) || mayOvertake(print, other)))
+      for (const { stop } of stoppable) stop?.abort(displaced);
   }
 
-  /** If memory is short, stops the least urgent work: first what has a try left, and of that the largest. */
+  /** If memory is short, stops one piece of work. The next is stopped only once that has given its memory back. */
   #check(): void {
     this.#cancelCheck = undefined;
-    if (this.#readFree() < shortBytes) {
-      const [victim] = [...this.#running]
-        .filter(({ stop }) => stop?.signal.aborted === false)
-        .sort(
-          (a, b) => rankOf(b) - rankOf(a) || Number(a.isLastTry) - Number(b.isLastTry) || b.bytes - a.bytes,
-        );
+    const begun = [...this.#running, ...this.#waiting.keys()].filter(({ hasBegun }) => hasBegun);
+    if (this.#readFree() < shortBytes && !begun.some(({ stop }) => stop?.signal.aborted)) {
+      const [victim] = begun.sort(compareVictims);
       victim?.stop?.abort(createMemoryFault("work on a document was stopped, because memory ran out"));
     }
     this.#startWaiting();

@@ -67,6 +67,7 @@ export class Podman {
       "--log-driver=k8s-file",
       "--http-proxy=false",
       "--stop-timeout=70",
+      "--shm-size=1g",
       "--security-opt=apparmor=unconfined",
       "--volume=quoin:/var/lib/quoin",
     ];

@@ -37,13 +37,15 @@ export async function streamFileFromThread(
 ): Promise<Readable> {
   const pieces = runThread(script, input, options);
   const { value: first } = await pieces.next();
-  return Readable.from(
+  const file = Readable.from(
     (async function* () {
       if (first) yield first;
       yield* pieces;
     })(),
     { objectMode: false },
   );
+  // A reader that leaves before the second piece has never reached `pieces`, whose thread would stay for ever.
+  return file.once("close", () => void pieces.return(undefined));
 }
 
 /** Yields the file's chunks. The worker produces the next chunk only after the last was consumed. */

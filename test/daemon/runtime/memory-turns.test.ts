@@ -3,7 +3,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { yieldToEventLoop } from "../../../daemon/runtime/event-loop.ts";
 import { mebibyte, readGroupUsage } from "../../../daemon/runtime/free-memory.ts";
-import { MemoryTurns, maxThreadTurnMs, type Urgency } from "../../../daemon/runtime/memory-turns.ts";
+import {
+  MemoryTurns,
+  maxThreadTurnMs,
+  type Need,
+  type Urgency,
+} from "../../../daemon/runtime/memory-turns.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
 function startBox(freeMebibytes: number) {
@@ -11,8 +16,8 @@ function startBox(freeMebibytes: number) {
   const memory = { free: freeMebibytes };
   const turns = new MemoryTurns(clock, () => memory.free * mebibyte);
   const running = new Map<string, () => void>();
-  const begin = (name: string, size: number, urgency: Urgency = "screen", signal?: AbortSignal) =>
-    turns.run({ bytes: size * mebibyte, urgency, signal }, (turn) =>
+  const begin = (name: string, size: number, urgency: Urgency = "screen", more: Partial<Need> = {}) =>
+    turns.run({ bytes: size * mebibyte, urgency, ...more }, (turn) =>
       new Promise<void>((resolve, reject) => {
         running.set(name, resolve);
         turn.addEventListener("abort", () => reject(new Error("killed")));
@@ -85,13 +90,67 @@ test("neither a slow download of a report nor canceled work keeps a photo waitin
   const { clock, turns, begin, expectRunning } = startBox(550);
   await turns.takeForThread();
   const cancel = new AbortController();
-  const canceled = assert.rejects(begin("canceled", 270, "screen", cancel.signal), /canceled/);
+  const canceled = assert.rejects(begin("canceled", 270, "screen", { signal: cancel.signal }), /canceled/);
   void begin("photo", 270);
   cancel.abort(new Error("canceled"));
   await canceled;
   await expectRunning();
   clock.advance(maxThreadTurnMs);
   await expectRunning("photo");
+});
+
+test("a released letter does not wait for two books that are being converted", async () => {
+  const { begin, expectRunning } = startBox(400);
+  for (const name of ["first", "second"]) void begin(name, 100, "printer", { isLong: true });
+  void begin("letter", 140, "printer");
+  await expectRunning("first", "second", "letter");
+});
+
+test("a photo passes a large book's conversion, and waits for it only if memory runs out", async () => {
+  const { clock, memory, begin, end, expectRunning } = startBox(400);
+  for (const name of ["book", "next book"]) void begin(name, 300, "printer", { isLong: true });
+  void begin("inspection", 250);
+  await expectRunning("book", "inspection");
+  clock.advance(100);
+  end("inspection");
+  void begin("photo", 250, "printer");
+  await expectRunning("book", "photo");
+  memory.free = 30;
+  clock.advance(100);
+  memory.free = 400;
+  await expectRunning("book");
+});
+
+test("a released photo that fits does not wait for a report's download", async () => {
+  const { turns, begin, expectRunning } = startBox(400);
+  await turns.takeForThread();
+  void begin("photo", 270, "printer");
+  await expectRunning("photo");
+});
+
+test("a print is not stopped while a stopped worker is still giving its memory back", async () => {
+  const { clock, memory, turns, begin, expectRunning } = startBox(400);
+  void turns.run({ bytes: mebibyte, urgency: "screen" }, () => new Promise(() => undefined));
+  void begin("print", 100, "printer");
+  await expectRunning("print");
+  memory.free = 30;
+  for (let i = 0; i < 3; i++) clock.advance(100);
+  await expectRunning("print");
+});
+
+test("text recognition that waits between two pages is stopped before the photo that passes it", async () => {
+  const { clock, memory, turns, begin, expectRunning } = startBox(400);
+  let recognition: AbortSignal | undefined;
+  void turns.run({ bytes: 280 * mebibyte, urgency: "background" }, (signal, letOthersPass) => {
+    recognition = signal;
+    void begin("photo", 270);
+    return letOthersPass();
+  });
+  await expectRunning("photo");
+  memory.free = 30;
+  clock.advance(100);
+  await expectRunning("photo");
+  assert.equal(recognition?.aborted, true);
 });
 
 test("a container's cached files do not count as used memory, in either version of control groups", () => {

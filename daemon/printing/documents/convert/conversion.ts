@@ -34,7 +34,7 @@ export interface SourceDocument {
   readonly bytes?: number;
   readonly document: () => AsyncIterable<Uint8Array>;
   /** Adds a watermark to the PDF of the sides that will be printed. The source must be a PDF. */
-  readonly stamp?: (sides: HeldDocument) => Promise<HeldDocument>;
+  readonly stamp?: (sides: HeldDocument, signal: AbortSignal) => Promise<HeldDocument>;
 }
 
 /** Converted document; may be read more than once until it is closed. */
@@ -151,7 +151,7 @@ export function createConversion(parts: ConversionOptions): Conversion {
       for (const each of runs) {
         const previous = held;
         if (each !== "stamp") held = await loadIntoMemory(runPass(each, previous));
-        else if (stamp) held = await stamp(previous);
+        else if (stamp) held = await stamp(previous, signal);
         previous.close();
       }
       yield* correctPcl5Output(order, runPass(last, held));

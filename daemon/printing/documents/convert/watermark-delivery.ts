@@ -57,13 +57,8 @@ export function withWatermarks(deps: WatermarkDeps, deliverUnstamped: Deliver): 
       ...buildStampOrder(deps, job, reservation),
       ...defined({ sheet: plan.making.sheet }),
     };
-    const stamp = async (sides: HeldDocument): Promise<HeldDocument> => {
-      const stamped = await inspection.stamp(
-        () => streamHeldDocument(sides),
-        sides.length,
-        stampOrder,
-        signal,
-      );
+    const stamp = async (sides: HeldDocument, turn: AbortSignal): Promise<HeldDocument> => {
+      const stamped = await inspection.stamp(() => streamHeldDocument(sides), sides.length, stampOrder, turn);
       if (isRefusal(stamped)) throw watermarkFault(stamped.refused);
       return stamped.pdf;
     };
