@@ -7,8 +7,12 @@
 export function defined<Fields extends object>(
   fields: Fields,
 ): { [Name in keyof Fields]?: Exclude<Fields[Name], undefined> } {
-  // A plain loop instead of Object.entries, because this runs in every money decision and must be fast.
+  // This runs in every money decision. Object.entries is slow, and with `for … in` the V8 of Node 24 discards
+  // the optimised code of every caller again and again.
   const result: Partial<Fields> = {};
-  for (const name in fields) if (fields[name] !== undefined) result[name] = fields[name];
+  for (const name of Object.keys(fields) as (keyof Fields)[]) {
+    const value = fields[name];
+    if (value !== undefined) result[name] = value;
+  }
   return result as ReturnType<typeof defined<Fields>>;
 }
