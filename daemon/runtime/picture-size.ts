@@ -35,10 +35,26 @@ function readWebpSize(bytes: Buffer): Size | undefined {
 const maxJpegSegments = 200;
 
 function readJpegSize(bytes: Buffer): Size | undefined {
+  const frame = findJpegFrame(bytes);
+  return frame && { height: frame.readUInt16BE(5), width: frame.readUInt16BE(7) };
+}
+
+/** Counts the samples of all colours of a progressive JPEG (ITU T.81 §B.2.2). Any other JPEG gives 0. */
+export function countProgressiveSamples(bytes: Buffer): number {
+  const frame = findJpegFrame(bytes);
+  if (frame?.[1] !== 0xc2) return 0;
+  const blocks = Array.from({ length: frame.readUInt8(9) }, (_, i) => {
+    const sampling = frame[11 + 3 * i] ?? 0;
+    return (sampling >> 4) * (sampling & 15);
+  });
+  const samplesPerPixel = blocks.reduce((sum, each) => sum + each, 0) / Math.max(1, ...blocks);
+  return frame.readUInt16BE(5) * frame.readUInt16BE(7) * samplesPerPixel;
+}
+
+function findJpegFrame(bytes: Buffer): Buffer | undefined {
   for (let at = 2, n = 0; at + 9 < bytes.length && n < maxJpegSegments; n++) {
     const marker = bytes[at + 1] ?? 0;
-    if (marker >= 0xc0 && marker <= 0xc3)
-      return { height: bytes.readUInt16BE(at + 5), width: bytes.readUInt16BE(at + 7) };
+    if (marker >= 0xc0 && marker <= 0xc3) return bytes.subarray(at);
     at += 2 + bytes.readUInt16BE(at + 2);
   }
   return undefined;

@@ -3,22 +3,52 @@
 import type { ConversionSpec } from "../../domain/jobs/conversion-plan.ts";
 import { type DocumentFormat, officeFormats, xpsFormat } from "../../domain/jobs/document.ts";
 import { mebibyte } from "../../runtime/free-memory.ts";
+import { countProgressiveSamples, readPictureSize } from "../../runtime/picture-size.ts";
+import { peek } from "./document-stream.ts";
 
 const inspectorBytes = 80 * mebibyte;
 const ghostscriptBytes = 40 * mebibyte;
 const a4SquareInches = 97;
 
 /** Their programs hold a whole document or picture unpacked, however small its file is. */
-const unpackedFormats: readonly DocumentFormat[] = [
-  ...officeFormats,
-  xpsFormat,
-  "image/bmp",
-  "image/gif",
-  "image/heic",
-  "image/tiff",
-  "image/webp",
-];
+const unpackedFormats: readonly DocumentFormat[] = [...officeFormats, xpsFormat, "image/heic", "image/tiff"];
 const unpackedBytes = 200 * mebibyte;
+
+/** Bytes for each pixel of the formats whose first bytes state their size. GraphicsMagick takes the most. */
+const pixelBytes: Readonly<Partial<Record<DocumentFormat, number>>> = {
+  "image/bmp": 8,
+  "image/gif": 11,
+  "image/png": 5,
+  "image/webp": 11,
+};
+/** libjpeg keeps a progressive picture's coefficients until its last scan. */
+const coefficientBytes = 2;
+/** A camera's notes and thumbnail come before a JPEG's size. */
+const headerBytes = 256 * 1024;
+const jpegStart = Buffer.of(0xff, 0xd8, 0xff);
+
+type Open = () => AsyncIterable<Uint8Array>;
+
+async function readHeader(open: Open): Promise<Buffer> {
+  const { start, close } = await peek(open(), headerBytes);
+  close();
+  return Buffer.from(start);
+}
+
+/** What a picture takes unpacked, which the length of its file does not tell. It adds to `estimateInspection`. */
+export async function estimatePixels(format: DocumentFormat, open: Open): Promise<number> {
+  if (format === "image/jpeg") return estimateFirstJpeg(open);
+  const bytes = pixelBytes[format];
+  const size = bytes && readPictureSize(await readHeader(open));
+  return size ? size.width * size.height * bytes : 0;
+}
+
+/** For a JPEG, or a PDF that begins with one. Only a progressive one is unpacked whole. */
+async function estimateFirstJpeg(open: Open): Promise<number> {
+  const header = await readHeader(open);
+  const at = header.indexOf(jpegStart);
+  return at < 0 ? 0 : coefficientBytes * countProgressiveSamples(header.subarray(at));
+}
 
 /** The file, what is made of it, and the pictures of one page. */
 const estimateContent = (fileBytes: number): number =>
@@ -27,11 +57,19 @@ const estimateContent = (fileBytes: number): number =>
 export const estimateInspection = (format: DocumentFormat, heldBytes: number): number =>
   inspectorBytes + estimateContent(heldBytes) + (unpackedFormats.includes(format) ? unpackedBytes : 0);
 
-export function estimateConversion({ dpi, gray }: ConversionSpec, fileBytes: number): number {
+/** A shorter PDF holds no photo that matters, and is not read for its estimate. */
+const minPhotoBytes = mebibyte;
+
+export async function estimateConversion(
+  { dpi, gray }: ConversionSpec,
+  fileBytes: number,
+  open: Open,
+): Promise<number> {
+  const photoBytes = fileBytes < minPhotoBytes ? 0 : await estimateFirstJpeg(open);
   // Ghostscript renders finer pages in bands.
   const pageBytes = a4SquareInches * Math.min(dpi, 600) ** 2 * (gray ? 1 : 3);
   // An inspector may add a watermark between two runs of Ghostscript.
-  return Math.max(ghostscriptBytes + pageBytes, inspectorBytes) + estimateContent(fileBytes);
+  return Math.max(ghostscriptBytes + pageBytes + photoBytes, inspectorBytes) + estimateContent(fileBytes);
 }
 
 /** For recognising a scan's text, and for joining its files. */

@@ -31,6 +31,6 @@ export const documents = {
   "refused.document-protected":
     "This document is protected. Print it from its own app, or ask for an unprotected copy.",
   "refused.document-out-of-memory": "The box ran out of memory for this document. Send a smaller file.",
-  "refused.document-too-large": "This document is too large. Send it in several parts.",
+  "refused.document-too-large": "This document is too large. Make it smaller, or send it in several parts.",
   "refused.document-unreadable": "This document can't be read. Send it as a PDF.",
 } as const;

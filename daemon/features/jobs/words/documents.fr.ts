@@ -39,6 +39,6 @@ export const documents: Translation<typeof english> = {
     "Ce document est protégé. Imprimez-le depuis son logiciel, ou demandez une copie sans protection.",
   "refused.document-out-of-memory":
     "Le boîtier a manqué de mémoire pour ce document. Envoyez un fichier plus léger.",
-  "refused.document-too-large": "Ce document est trop gros. Envoyez-le en plusieurs parties.",
+  "refused.document-too-large": "Ce document est trop gros. Réduisez-le, ou envoyez-le en plusieurs parties.",
   "refused.document-unreadable": "Ce document est illisible. Envoyez-le en PDF.",
 };

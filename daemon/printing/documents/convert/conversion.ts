@@ -208,10 +208,10 @@ export function createConversion(parts: ConversionOptions): Conversion {
         format === "application/vnd.hp-PCLXL" ? rewritePclXl(bare, pclOrder) : rewritePcl5(bare, pclOrder),
       );
     },
-    make(order, original, signal) {
+    async make(order, original, signal) {
       const heldBytes = isRasterRewrite(order, original.format ?? "") ? 0 : (original.bytes ?? 0);
       const need = {
-        bytes: estimateConversion(order, heldBytes),
+        bytes: await estimateConversion(order, heldBytes, original.document),
         isLong: order.impressions > maxShortSides,
         signal,
       };

@@ -17,6 +17,9 @@ const folder = join(scratchFolder, "heic");
 const singlePicturePath = join(folder, "picture.jpg");
 const firstPicturePath = join(folder, "picture-1.jpg");
 
+/** Each of libheif's threads reserves address space, which a photo of 48 million pixels needs too. */
+const addressBytes = 1536 * 1024 * 1024;
+
 const quality = "92"; // JPEG quality out of 100; higher makes no visible difference on paper
 
 export async function convertHeicToPdf(
@@ -32,7 +35,7 @@ export async function convertHeicToPdf(
       program,
       ["-q", quality, "/proc/self/fd/3", singlePicturePath],
       document,
-      limits,
+      { ...limits, addressBytes },
     );
     if (isRefusal(output)) return output;
     output.close();

@@ -16,7 +16,7 @@ import { type InspectionTask, type Inspector, InspectorLost, startInspector } fr
 import type { PdfEngineName } from "./pdf-engine.ts";
 import { createMemoryFault, isLargeNeed, memoryTurns } from "../../../runtime/memory-turns.ts";
 import { createDocumentQueue } from "../document-queue.ts";
-import { estimateInspection } from "../memory-needs.ts";
+import { estimateInspection, estimatePixels } from "../memory-needs.ts";
 
 export interface InspectionOptions {
   readonly clock: Clock;
@@ -233,26 +233,26 @@ export function createInspection(options: InspectionOptions): Inspection {
       if (size > settings.maxBytes) return undefined;
       let png: Uint8Array | undefined;
       const picture = { page, take: (image: Uint8Array) => void (png = image) };
-      const task = { ...sizeTask("application/pdf", open, size), picture };
+      const task = { ...(await sizeTask("application/pdf", open, size)), picture };
       await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
       return png;
     },
     async inspect(format, open, size, signal, firstPage, commands) {
       const heldBytes = isHeldWhole(format) ? size : 0;
       if (heldBytes > settings.maxBytes) return refuse("document-too-large", { bytes: size });
-      const task = { ...sizeTask(format, open, heldBytes), firstPage, commands };
+      const task = { ...(await sizeTask(format, open, heldBytes)), firstPage, commands };
       return queue.run({ bytes: task.bytes, signal }, (turn) => inspect(task, turn)).catch(refuseForMemory);
     },
     async toPdf(format, open, size, signal) {
       if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
-      const task = sizeTask(format, open, size);
+      const task = await sizeTask(format, open, size);
       return printingQueue.run({ bytes: task.bytes, signal }, (turn) => convert(task, turn));
     },
-    stamp: (open, size, stamp, signal) =>
-      convert({ ...sizeTask("application/pdf", open, size), stamp }, signal),
+    stamp: async (open, size, stamp, signal) =>
+      convert({ ...(await sizeTask("application/pdf", open, size)), stamp }, signal),
     async unlock(open, size, password) {
       if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
-      const task = { ...sizeTask("application/pdf", open, size), password };
+      const task = { ...(await sizeTask("application/pdf", open, size)), password };
       return printingQueue.run(task, (turn) => convert(task, turn));
     },
     formats: async () => [
@@ -277,10 +277,14 @@ export function createInspection(options: InspectionOptions): Inspection {
 /** A task with the memory that it is expected to need. */
 type SizedTask = Omit<InspectionTask, "avoid"> & { readonly bytes: number };
 
-const sizeTask = (format: DocumentFormat, open: InspectionTask["open"], heldBytes: number): SizedTask => ({
+const sizeTask = async (
+  format: DocumentFormat,
+  open: InspectionTask["open"],
+  heldBytes: number,
+): Promise<SizedTask> => ({
   format,
   open,
-  bytes: estimateInspection(format, heldBytes),
+  bytes: estimateInspection(format, heldBytes) + (await estimatePixels(format, open)),
 });
 
 /**
