@@ -31,6 +31,8 @@ import {
 
 const run = promisify(execFile);
 const clock = systemClock;
+/** A slow board needs long for a command while the box is starting. With the longest trial, it fills the unit's limit. */
+const statusMs = 120_000;
 
 const commands = { install, trial, settle };
 const commandName = process.argv[2] ?? "";
@@ -54,7 +56,7 @@ async function writeState(state: UpdateState): Promise<void> {
 /** Gets the local box's status through the `quoin` command, or undefined if it does not respond. */
 async function readBoxStatus(): Promise<BoxStatusReport | undefined> {
   try {
-    const { stdout } = await run("quoin", ["--json", "status"], { timeout: 60_000, maxBuffer: 1 << 26 });
+    const { stdout } = await run("quoin", ["--json", "status"], { timeout: statusMs, maxBuffer: 1 << 26 });
     return JSON.parse(stdout) as BoxStatusReport;
   } catch {
     return undefined;
