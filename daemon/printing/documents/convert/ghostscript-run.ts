@@ -1,6 +1,7 @@
 // Runs Ghostscript on one document in the same kind of sandbox as inspection: no network, limited memory and
 // time, and killed together with its child processes.
 import { once } from "node:events";
+import { readInBatches, startWithoutReadAhead } from "../../../runtime/batched-output.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
@@ -44,16 +45,18 @@ export async function* runGhostscript(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const timeoutMs = timeoutFor(sides);
-  const child = startConfined(sandbox, gs, args, {
-    limits: {
-      addressBytes: maxAddressBytes,
-      fileBytes: maxFileBytes,
-      openFiles: maxOpenFiles,
-      cpuSeconds: Math.ceil(timeoutMs / 1000),
-    },
-    stdio: ["ignore", "pipe", "pipe", document],
-    scratchBytes: maxFileBytes,
-  });
+  const child = startWithoutReadAhead(() =>
+    startConfined(sandbox, gs, args, {
+      limits: {
+        addressBytes: maxAddressBytes,
+        fileBytes: maxFileBytes,
+        openFiles: maxOpenFiles,
+        cpuSeconds: Math.ceil(timeoutMs / 1000),
+      },
+      stdio: ["ignore", "pipe", "pipe", document],
+      scratchBytes: maxFileBytes,
+    }),
+  );
   const ended = once(child, "close").then(
     ([code]) => code === 0,
     () => false,
@@ -64,7 +67,7 @@ export async function* runGhostscript(
   const stderr = watchStderr(child.stderr);
   try {
     if (signal.aborted) stop();
-    for await (const chunk of child.stdout ?? []) yield chunk as Uint8Array;
+    yield* readInBatches(child.stdout);
     const hasSucceeded = await ended;
     signal.throwIfAborted();
     if (wasKilledForMemory(child)) throw createMemoryFault("Ghostscript was killed");

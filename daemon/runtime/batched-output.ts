@@ -1,0 +1,28 @@
+// Reads the output of a program that writes many small pieces. Ghostscript writes each line of a raster by itself,
+// and waking the daemon for each would cost half as much as rendering it.
+import { getDefaultHighWaterMark, type Readable, setDefaultHighWaterMark } from "node:stream";
+import { systemClock } from "./clock.ts";
+
+const batchBytes = 32 * 1024;
+/** The kernel holds some 200 writes, which Ghostscript makes in 3 ms. */
+const gatherMs = 1;
+
+/** Starts a program whose output is read only when it is asked for. `spawn` has no option for that. */
+export function startWithoutReadAhead<Child>(start: () => Child): Child {
+  const usual = getDefaultHighWaterMark(false);
+  setDefaultHighWaterMark(false, 0);
+  try {
+    return start();
+  } finally {
+    setDefaultHighWaterMark(false, usual);
+  }
+}
+
+/** Yields the output of such a program, and after a small piece lets more gather in the kernel. */
+export async function* readInBatches(output: Readable | null): AsyncGenerator<Uint8Array> {
+  for await (const chunk of output ?? []) {
+    const gathered = chunk.length < batchBytes && systemClock.sleep(gatherMs);
+    yield chunk;
+    await gathered;
+  }
+}
