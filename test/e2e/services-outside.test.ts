@@ -189,8 +189,12 @@ test("the scan and backup checks write to and read from the file server", {
   assert.match(await runBoth(), /^false.*connexion est refusée.*\nfailed.*connection is refused/);
 });
 
-test("the update check reads the available version, and does not mistake an error page for one", async (t) => {
-  let answer = { status: 200, text: 'quoin update 1\n{"version":"9.1.0"}\nsignature\n' };
+test("the update check reads the available version, and fails for an error page or another processor", async (t) => {
+  const offer = (architecture: string) => ({
+    status: 200,
+    text: `quoin update 1\n${JSON.stringify({ version: "9.1.0", architecture })}\nsignature\n`,
+  });
+  let answer = offer("riscv64");
   const server = createServer((_, response) => response.writeHead(answer.status).end(answer.text));
   await once(server.listen(0, "127.0.0.1"), "listening");
   t.after(() => server.close());
@@ -199,6 +203,8 @@ test("the update check reads the available version, and does not mistake an erro
   const config = `${hallConfig}updates: { directory: ${directory}, server: "${address}" }\n`;
   const { box } = await startHall(t, { box: { config } });
   t.after(() => removeDirectory(directory));
+  assert.match(await run(box, "updates"), /^failed.*another type of computer.*\{arch\}/);
+  answer = offer(process.arch);
   assert.match(await run(box, "updates"), /^passed.*9\.1\.0/);
   answer = { ...answer, status: 403 };
   assert.match(await run(box, "updates"), /^failed/);

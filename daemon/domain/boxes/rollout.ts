@@ -40,8 +40,10 @@ export interface Rollout {
   readonly turn?: UpdateTurn;
 }
 
+/** Which file a box needs, if the rollout has none for it. */
+export const missingFiles = ["no-pc-file", "no-arm-file", "other-edition"] as const;
 /** Why a box cannot take the update. `by-system`: it is a package or a container. */
-export const updateObstacles = ["by-system", "other-machine", "unsigned", "no-room", "no-file"] as const;
+export const updateObstacles = ["by-system", ...missingFiles, "unsigned", "no-room", "no-file"] as const;
 export const reportedStages = ["ready", "installed", "went-back", "failed", ...updateObstacles] as const;
 export type ReportedStage = (typeof reportedStages)[number];
 
@@ -81,6 +83,11 @@ export const isSameRelease = (a: RolloutRelease, b: RolloutRelease): boolean =>
 
 export const isSameKind = (a: SystemKind, b: SystemKind): boolean =>
   a.architecture === b.architecture && a.edition === b.edition;
+
+export function nameMissingFile({ files }: Rollout, architecture: string): (typeof missingFiles)[number] {
+  if (files.some((file) => file.architecture === architecture)) return "other-edition";
+  return architecture === "arm64" ? "no-arm-file" : "no-pc-file";
+}
 
 /** Says whether a file on the site's server is news. A release that was stopped or canceled is not. */
 export function isNewOffer(rollout: Rollout | undefined, release: RolloutRelease, kind: SystemKind): boolean {

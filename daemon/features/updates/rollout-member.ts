@@ -6,6 +6,7 @@ import {
   isRolloutOpen,
   isSameKind,
   isSameRelease,
+  nameMissingFile,
   type ReportedStage,
   type Rollout,
   type RolloutFile,
@@ -77,7 +78,7 @@ export class RolloutMember {
     const running = await updates.running();
     if (!running) return this.#report(rollout, "by-system");
     const file = rollout.files.find((each) => isSameKind(each, { ...running, architecture }));
-    if (!file) return this.#report(rollout, "other-machine");
+    if (!file) return this.#report(rollout, nameMissingFile(rollout, architecture));
     if (this.#reportedStage(rollout) !== "ready" || !files.has(file.sha256)) {
       const stage = await this.#obtain(rollout, file);
       if (stage) await this.#report(rollout, stage);

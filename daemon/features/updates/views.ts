@@ -1,5 +1,5 @@
 // Releases and the state of an update as the API shows them.
-import { isRolloutOpen } from "../../domain/boxes/rollout.ts";
+import { type BoxStage, isRolloutOpen, missingFiles } from "../../domain/boxes/rollout.ts";
 import { defined } from "../../domain/defined.ts";
 import type { Release } from "../../update-format/bundle.ts";
 import { type Language, say } from "../../words/index.ts";
@@ -50,13 +50,12 @@ export function toRolloutView({ accounting, rollouts }: UpdatesContext, language
   const boxes = isRolloutOpen(rollout) ? rollouts.listBoxes(rollout) : [];
   const state = findCulprit(boxes) ? "stopped" : rollout.state;
   const { version } = rollout.release;
+  const hasAny = (stages: readonly BoxStage[]): boolean => boxes.some(({ stage }) => stages.includes(stage));
+  const needsFile = hasAny(missingFiles) && !hasAny(["fetching", "ready", "held", "installing"]);
+  const progress = needsFile ? "needs-file" : rollout.atNight ? "at-night" : "running";
   return {
     state,
-    sentence: say(
-      language,
-      state === "running" && rollout.atNight ? "rollout.at-night" : `rollout.${state}`,
-      { version },
-    ),
+    sentence: say(language, `rollout.${state === "running" ? progress : state}`, { version }),
     release: toReleaseView(rollout.release),
     boxes: boxes.map((box) => ({ ...box, sentence: say(language, `rollout.box.${box.stage}`) })),
   };

@@ -1,6 +1,7 @@
 // The services that keep the box itself running: backups, its address and certificate, and updates.
 import { isOnOwnDisk } from "../../../domain/boxes/nightly-backup.ts";
 import { stripUrlCredentials } from "../../../runtime/log.ts";
+import { processor } from "../../../runtime/machine.ts";
 import { backupFailureFacts } from "../../../words/backup-failure.ts";
 import { formatBytes, formatDay } from "../../../words/format.ts";
 import { formatRecent } from "../../../words/recent.ts";
@@ -103,6 +104,8 @@ export const updates: ServiceEntry = {
       setup: server,
       async run() {
         const release = await readOfferedRelease(http, server);
+        if (release && release.architecture !== processor)
+          return fail((language) => say(language, "service.test.updates.other-machine", { mark: "{arch}" }));
         return release
           ? pass((language) => say(language, "service.test.updates", { version: release.version }))
           : fail((language) => say(language, "service.test.updates.failed"));

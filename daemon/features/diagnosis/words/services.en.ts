@@ -125,6 +125,8 @@ export const services = {
   "service.test.backup": "The latest backup is complete and readable.",
   "service.test.backup.failed": "The backup can't be read or written: {problem}.",
   "service.test.updates": "The server offers version {version}.",
+  "service.test.updates.other-machine":
+    "This update is for another type of computer. In the address, {mark} stands for x64 or arm64.",
   "service.test.updates.failed": "No readable update at this address.",
   "service.test.mailbox": "The mailbox opens.",
   "service.test.mailbox.failed": "The mailbox doesn't open: {detail}.",

@@ -130,6 +130,8 @@ export const services: Translation<typeof english> = {
   "service.test.backup": "La dernière sauvegarde est complète et lisible.",
   "service.test.backup.failed": "Impossible de lire ou d'écrire la sauvegarde : {problem}.",
   "service.test.updates": "Le serveur propose la version {version}.",
+  "service.test.updates.other-machine":
+    "Mise à jour pour un autre type d'ordinateur. Dans l'adresse, {mark} vaut x64 ou arm64.",
   "service.test.updates.failed": "Aucune mise à jour lisible à cette adresse.",
   "service.test.mailbox": "La boîte s'ouvre.",
   "service.test.mailbox.failed": "Boîte inaccessible : {detail}.",

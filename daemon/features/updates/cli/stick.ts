@@ -21,8 +21,14 @@ export const stickCommand = command("stick <folder>", {
     await waitForBox(context);
     const names = await readdir(folder);
     const lines = names.includes(stickFile) ? [await setUpFromFile(context, join(folder, stickFile))] : [];
-    for (const name of names.filter((each) => each.endsWith(".update")))
-      lines.push(await installUpdate(context, join(folder, name)));
+    // A Mac leaves a hidden twin beside each file that it copies.
+    const updates = names.filter((name) => name.endsWith(".update") && !name.startsWith("._"));
+    lines.push(
+      ...(await installAny(
+        context,
+        updates.map((name) => join(folder, name)),
+      )),
+    );
     return { value: { folder }, lines };
   },
 });
@@ -128,6 +134,21 @@ async function applyNetwork(
     await client.call("POST /api/v1/network/confirmation", {
       body: { token: new URL(confirm.page).hash.slice(1) },
     });
+}
+
+/** A refused file, such as that of another edition, does not hold back the next. Throws if all are refused. */
+async function installAny(context: Context, files: readonly string[]): Promise<string[]> {
+  const lines: string[] = [];
+  let refused = 0;
+  for (const file of files) {
+    try {
+      lines.push(await installUpdate(context, file));
+    } catch (error) {
+      if (!(error instanceof ProblemAnswer) || ++refused === files.length) throw error;
+      lines.push(error.message);
+    }
+  }
+  return lines;
 }
 
 /**

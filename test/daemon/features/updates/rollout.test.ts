@@ -7,8 +7,11 @@ import { test } from "node:test";
 import { turnMs } from "../../../../daemon/domain/boxes/rollout.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { refuseFile } from "../../../../daemon/features/updates/update-files.ts";
+import type { UpdatesContext } from "../../../../daemon/features/updates/service.ts";
+import { toRolloutView } from "../../../../daemon/features/updates/views.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { createBundle } from "../../../fakes/appliance.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { by, RolloutSite } from "./rollout-site.ts";
 
 const release = { version: "0.3.0", built: 1_900_000_000 };
@@ -152,7 +155,7 @@ test("boxes that cannot take the file are named, and a second file serves anothe
   assert.deepEqual(await site.settle(), ["d"]);
   assert.deepEqual(site.listFindings(), [
     "advice by-system a",
-    "needs other-machine b",
+    "needs no-arm-file b",
     "needs unsigned c",
     "needs too-old e",
   ]);
@@ -169,6 +172,20 @@ test("a cluster of PCs and ARM boards is updated whole by two uploads to one box
   assert.deepEqual(await site.finish("a"), ["c"]);
   assert.deepEqual(await site.finish("c"), []);
   assert.partialDeepStrictEqual(site.world.get(keys.rollout), { state: "done" });
+});
+
+test("the console says which file is missing while no box can install those that were sent", async (t) => {
+  const site = await RolloutSite.create(t, { a: {} });
+  const { accounting, rollouts } = site.at("a");
+  const readAfter = async (file: Buffer): Promise<string> => {
+    await site.upload("a", file);
+    await site.settle();
+    const { sentence, boxes } = toRolloutView(partial<UpdatesContext>({ accounting, rollouts }), "en");
+    return `${sentence} ${boxes[0]?.sentence}`;
+  };
+  assert.match(await readAfter(createBundle({ ...release, architecture: "arm64" })), /waits.*file for PCs/);
+  assert.match(await readAfter(createBundle({ ...release, edition: "office" })), /waits.*Another edition/);
+  assert.match(await readAfter(bundle), /The boxes install/);
 });
 
 test("a cut, unsigned, older or malformed file begins no rollout", async (t) => {

@@ -197,10 +197,12 @@ test("a USB stick sets a new box's network and joins it to a cluster, but only i
     join(stick, "quoin-0.3.0-arm64.update"),
     bundle({ ...newer, architecture: otherProcessor }),
   );
+  await writeFile(join(stick, "._quoin-0.3.0.update"), "Mac OS X");
+  await writeFile(join(stick, "quoin-0.3.0-office.update"), bundle({ ...newer, edition: "office" }));
   await writeFile(join(stick, "quoin-0.3.0.update"), bundle(newer));
   assert.match(
     await plugIn("network: { vlan: 40 }\njoin: another"),
-    /has an administrator.*another type of computer.*0\.3\.0 is being installed/s,
+    /has an administrator.*another type of computer.*another edition.*0\.3\.0 is being installed/s,
   );
   assert.deepEqual([await network.plan(), joined.length], [plan, 1]);
   assert.deepEqual(await readFile(join(directory, "quoin.update")), bundle(newer));
