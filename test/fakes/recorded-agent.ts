@@ -29,7 +29,7 @@ function encodeValue(value: AgentValue): number[] {
   if (typeof value === "string") return encodeOctets(Buffer.from(value));
   if (typeof value === "number") {
     const bytes = Buffer.alloc(8);
-    bytes.writeBigInt64BE(BigInt(value));
+    bytes.writeBigInt64BE(BigInt.asIntN(64, BigInt(value)));
     return encodeElement(berTags.integer, bytes);
   }
   if ("counter" in value) return encodeInteger(value.counter).with(0, counter32);

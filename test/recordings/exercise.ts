@@ -166,7 +166,9 @@ async function release(box: TestBox, number: number): Promise<string> {
   });
   return until("the job's end", async () => {
     const row = (await fetchEndedJobs(box)).find((each) => each.number === number);
-    return row ? describeRow(row) : findHeld().then((job) => job && `not printed: ${job.sentence}`);
+    return row
+      ? describeRow(row)
+      : findHeld().then((job) => job && `not printed: ${job.sentence ?? "the job is held again"}`);
   });
 }
 

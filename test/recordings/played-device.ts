@@ -5,9 +5,11 @@ import type {
   RecordedValue,
   Recording,
 } from "../../daemon/features/recordings/file-format.ts";
-import { boolean, enumeration, keyword } from "../../daemon/ipp-protocol/build.ts";
+import { boolean, enumeration, group, keyword } from "../../daemon/ipp-protocol/build.ts";
+import { decode, encode } from "../../daemon/ipp-protocol/codec.ts";
 import { printerStates } from "../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags, type Value } from "../../daemon/ipp-protocol/message.ts";
+import { isCapabilityQuery } from "../../daemon/printing/printers/drivers/uri-capabilities.ts";
 import { startEsclScanner } from "../fakes/escl-scanner.ts";
 import { startPjlPrinter } from "../fakes/pjl-printer.ts";
 import { type Quirks, startFakePrinter } from "../fakes/printer.ts";
@@ -19,6 +21,7 @@ import { tapIpp } from "./ipp-tap.ts";
 
 type CountingPrinter = PlayedPrinter & { readonly paper: readonly unknown[] };
 
+const rawProtocols = ["socket", "lpd", "usb"];
 const lifeCounter = "1.3.6.1.2.1.43.10.2.1.4.1.1";
 /** A trial begins with three readings, and the box may be making three others. The next is the trial's poll. */
 const readingsUntilPoll = 7;
@@ -32,6 +35,28 @@ function toValue([tag, value]: RecordedValue): Value {
     return { tag, value: { language: "en", text: String(value) } };
   if (tag === tags.begCollection) return { tag, value: toAttributes(value as RecordedAttributes) };
   return { tag, value } as Value;
+}
+
+/** Throws if a file holds a value that no box writes, and that the fakes could not send. */
+export function checkPlayable({ ipp, snmp = {}, trials, printer }: Recording): void {
+  for (const attributes of ipp ? [ipp.attributes, ...Object.values(ipp.byFormat)] : [])
+    decode(
+      encode({
+        version: [2, 0],
+        code: 0,
+        requestId: 1,
+        groups: [group(tags.printer, toAttributes(attributes))],
+      }),
+    );
+  const values = [snmp, ...trials.map(({ moved }) => moved)].flatMap((each) => Object.values(each).flat());
+  if (values.some((value) => typeof value === "number" && !Number.isInteger(value)))
+    throw new Error("a counter is no whole number");
+  if (
+    printer &&
+    rawProtocols.includes(printer.protocol) &&
+    !isCapabilityQuery(new URLSearchParams(printer.options))
+  )
+    throw new Error("at printer.options");
 }
 
 function quirksOf({ printer: { counting } = { protocol: "", options: "" } }: Recording): Quirks {
@@ -78,7 +103,7 @@ async function playPjl(
   stack: AsyncDisposableStack,
 ): Promise<CountingPrinter | undefined> {
   const { pjl, printer: setUp } = recording;
-  if (!setUp || !["socket", "lpd", "usb"].includes(setUp.protocol)) return undefined;
+  if (!setUp || !rawProtocols.includes(setUp.protocol)) return undefined;
   const info = new Map(
     ["ID", "CONFIG", "VARIABLES", "STATUS", "PAGECOUNT"].map((name) => [name, pjl?.[name]?.join("\r\n")]),
   );

@@ -3,7 +3,7 @@ import { countingOf, type Printer, protocolOf } from "../../domain/printers/prin
 import { isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import type { FileAnswer, Handlers } from "../../http/handler.ts";
 import { type Language, say } from "../../words/index.ts";
-import { type Recording, writeRecording } from "./file-format.ts";
+import { type DeviceAnswers, type Recording, writeRecording } from "./file-format.ts";
 import { completeMachine, findNamed, type MachineNames } from "./machine.ts";
 import type { routes } from "./routes.ts";
 import type { RecordingsContext } from "./service.ts";
@@ -25,20 +25,33 @@ const record =
     const machine = completeMachine(context, named);
     const answers = await context.recordMachine(machine, signal);
     if (isRefusal(answers)) return answers;
-    const hasAnswered = answers.ipp ?? answers.pjl ?? answers.snmp ?? answers.escl;
     const text = writeRecording({
       quoinRecording: 1,
       version: context.version,
-      notice: [
-        say(language, hasAnswered ? "recording.kept" : "recording.silent"),
-        say(language, "recording.legend"),
-      ],
+      notice: [...listNotices(answers, language)],
       printer: machine.printer && describePrinter(machine.printer),
       copier: machine.copier,
       ...answers,
     });
     return { name: "quoin-recording.json", type: "application/json", body: Buffer.from(text) };
   };
+
+const protocols = [
+  ["ipp", "IPP"],
+  ["pjl", "PJL"],
+  ["snmp", "SNMP"],
+  ["escl", "eSCL"],
+] as const;
+
+function* listNotices(answers: DeviceAnswers, language: Language): Generator<string> {
+  const asked = protocols.filter(([key]) => answers.unanswered[key] !== "not-set-up");
+  const silent = asked.filter(([key]) => !answers[key]).map(([, name]) => name);
+  if (asked.length === 0) yield say(language, "recording.not-asked");
+  else if (silent.length === asked.length) yield say(language, "recording.silent");
+  else if (silent.length > 0) yield say(language, "recording.partly-silent", { names: silent.join(", ") });
+  yield say(language, "recording.kept");
+  yield say(language, "recording.legend");
+}
 
 function describePrinter(printer: Printer): Recording["printer"] {
   const options = [...new URL(printer.uri).searchParams].filter(([name]) =>

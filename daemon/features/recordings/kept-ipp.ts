@@ -69,8 +69,9 @@ function keepText(name: string, text: string, isKeyword: boolean, filter: TextFi
   if (fixedAttributes.test(name)) return isKeyword && /^[\w./+-]{1,100}$/.test(text) ? text : keepWords(text);
   if (!wordedAttributes.test(name)) return undefined;
   const [, family = "", paper = "", size, rest = ""] = paperName.exec(text) ?? [];
-  if (standardPapers.test(family)) return `${family}_${paper}_${size}${keepWords(rest)}`;
-  return ownPapers.test(family) ? `${family}_${keepWords(paper)}_${size}${keepWords(rest)}` : keepWords(text);
+  if (!standardPapers.test(family) && !ownPapers.test(family)) return keepWords(text);
+  const isStandard = standardPapers.test(family) && /^[a-z\d.-]+$/.test(paper);
+  return `${family}_${isStandard ? paper : keepWords(paper)}_${size}${keepWords(rest)}`;
 }
 
 /** Filters a value such as `type=toner;level=72;`. */

@@ -15,9 +15,9 @@ export interface RecorderParts extends AskingParts {
   readonly clustered: ClusterAccess | undefined;
 }
 
-/** What one box knows of a machine without asking it. */
-const survey = z.object({ reachesPrinter: z.boolean(), trials: z.array(loggedTrial) });
-type Survey = z.output<typeof survey>;
+/** Whether a box reaches a machine, as far as it knows without asking it. */
+const survey = z.object({ reaches: z.boolean() });
+const keptTrials = z.object({ trials: z.array(loggedTrial) });
 
 const peerTimeoutMs = 5_000;
 
@@ -35,26 +35,25 @@ export async function recordMachine(
   const others = parts.accounting
     .query({ name: "boxes" })
     .filter(({ id, removed, awaited }) => id !== parts.box && !removed && !awaited);
-  const [own, ...surveys] = await Promise.all([
-    surveyMachine(parts, machine),
-    ...others.map(({ id }) =>
-      parts.clustered?.peers
-        .call(id, "device-survey", { body: namesOf(machine), signal, timeoutMs: peerTimeoutMs })
-        .then(async (reply) => survey.parse(await reply.json()))
-        .catch(() => undefined),
-    ),
-  ]);
+  const askBox = <T>({ id }: BoxRecord, path: string, schema: z.ZodType<T>, timeoutMs: number) =>
+    parts.clustered?.peers
+      .call(id, path, { body: namesOf(machine), signal, timeoutMs })
+      .then(async (reply) => schema.parse(await reply.json()))
+      .catch(() => undefined);
+  const own = surveyMachine(parts, machine);
+  const surveys = await Promise.all(others.map((box) => askBox(box, "device-survey", survey, peerTimeoutMs)));
   const owner = (machine.printer && owningBoxOf(new URL(machine.printer.uri))) ?? machine.copier?.box;
-  const other = others.find(({ id }, at) =>
-    owner ? id === owner : !own.reachesPrinter && surveys[at]?.reachesPrinter,
-  );
-  const answers = await (other
-    ? askThrough(other, parts, machine, signal)
-    : askDevice(parts, machine, signal));
+  const other = others.find(({ id }, at) => (owner ? id === owner : !own.reaches && surveys[at]?.reaches));
+  // A box may still be reading the counters of a trial that has just ended.
+  const [answers, ...kept] = await Promise.all([
+    other ? askThrough(other, parts, machine, signal) : askDevice(parts, machine, signal),
+    listTrials(parts, machine),
+    ...others.map((box, at) => surveys[at] && askBox(box, "device-trials", keptTrials, askTimeoutMs)),
+  ]);
   if (isRefusal(answers)) return answers;
-  const oldestFirst = [own, ...surveys].flatMap((each) => each?.trials ?? []).sort((a, b) => a.at - b.at);
+  const oldestFirst = kept.flatMap((each) => each?.trials ?? []).sort((a, b) => a.at - b.at);
   const trials = [...new Map(oldestFirst.map((trial) => [trial.part, trial])).values()];
-  if (surveys.includes(undefined)) answers.unanswered["trials"] = "box-silent";
+  if (kept.includes(undefined)) answers.unanswered["trials"] = "box-silent";
   else if (trials.length === 0) answers.unanswered["trials"] = "none-kept";
   return { ...answers, trials };
 }
@@ -76,24 +75,33 @@ async function askThrough(
     .catch(() => refuse("box-silent", { name }));
 }
 
-async function surveyMachine(
-  { printing, trialLog }: RecorderParts,
+/** A scanner is used by the box that has its terminal. */
+function surveyMachine(
+  { printing, config }: RecorderParts,
+  { printer, scanner }: Machine,
+): z.output<typeof survey> {
+  if (!printer) return { reaches: config.terminals.some(({ name }) => name === scanner?.terminal) };
+  const { state } = printing.monitor.condition(printer.name);
+  return { reaches: state !== "unreachable" && state !== "unknown" };
+}
+
+async function listTrials(
+  { trialLog }: RecorderParts,
   { printer, copier }: Machine,
-): Promise<Survey> {
-  const state = printer ? printing.monitor.condition(printer.name).state : "unknown";
+): Promise<z.output<typeof keptTrials>> {
   const addresses = [printer?.uri, copier?.address].filter((address) => address !== undefined);
   const trials = await Promise.all(addresses.map((address) => trialLog.list(address)));
-  return { reachesPrinter: state !== "unreachable" && state !== "unknown", trials: trials.flat() };
+  return { trials: trials.flat() };
 }
 
 /** The asking box has checked the operator's rights. Only a voter is believed about that. */
 export function serveOtherBoxes(parts: RecorderParts): void {
   const { clustered } = parts;
-  const acts = { "device-survey": surveyMachine, "device-answers": askDevice };
+  const acts = { "device-survey": surveyMachine, "device-trials": listTrials, "device-answers": askDevice };
   for (const [path, act] of Object.entries(acts))
     clustered?.peers.serve(path, async ({ node, body, signal }) => {
       const machine = findNamed(parts, machineNames.parse(await readJson(body)));
-      const isAllowed = act === surveyMachine || clustered.voters().includes(node);
+      const isAllowed = act !== askDevice || clustered.voters().includes(node);
       return { body: isAllowed ? await act(parts, machine, signal) : refuse("box-observes") };
     });
 }

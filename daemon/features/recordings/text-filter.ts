@@ -3,9 +3,9 @@ import { vocabulary } from "./vocabulary.ts";
 
 /** A word is whatever stands between spaces and common punctuation, so stray bytes are hidden with it. */
 const wordPattern = /[^ .,:;/()&+_#-]+/g;
-/** Such as C250i, MFC-L2710DW, e-STUDIO3515AC or M178-M181. */
+/** Such as C250i, MFC-L2710DW, e-STUDIO3515AC, BP-70C31, M178-M181 or C2050/LD520C. */
 const modelNumber =
-  /^(?:[a-z]{1,3}-)?(?:studio|[a-z]{0,4})\d{1,5}[a-z]{0,4}(?:[-/][a-z]?\d{1,4}[a-z]?){0,2}$/i;
+  /^(?:[a-z]{1,3}-(?:\d\d?(?=[a-z]))?)?(?:studio|[a-z]{0,4})\d{1,5}[a-z]{0,5}(?:(?:-[a-z]?|\/[a-z]{0,3})\d{1,4}[a-z]?){0,2}\+?$/i;
 const maxTextLength = 255;
 const maxWordLength = 40;
 
@@ -60,7 +60,7 @@ export class TextFilter {
   /** Keeps known words and the model's number. Dell and Lexmark put the serial number after that. */
   keepModel(place: string, text: string): string {
     let awaitsNumber = true;
-    const kept = text.slice(0, maxTextLength).replace(/\S+/g, (word, at: number) => {
+    const kept = text.slice(0, maxTextLength).replace(/[^\s,;®™]+/g, (word, at: number) => {
       const hasDigits = /\d/.test(word);
       const isKept = hasDigits
         ? awaitsNumber &&

@@ -6,7 +6,8 @@ const makes = `aficio altalink apeos apeospro apeosport bizhub brother canon com
   konica kyocera lanier laserjet lexmark maxify minolta nashuatec nrg officejet oki olivetti packard pagewide
   pantum phaser photosmart pixma primelink ricoh riso samsung savin scanjet sensys sharp studio taskalfa toshiba
   utax versalink workcentre workforce xerox adv advance cs dx enterprise example flow generic im ir laser managed
-  mfp mobile mp plus pro series simulated smart sp ta`;
+  mfp mobile mp plus pro series simulated smart sp ta designjet docuprint dsm ecotank gx ii iii imageforce imagio
+  infotec ipsio isc iv jpn ld mita multifunction oce varioprint vi vii xpress`;
 
 const counting = `all and application bw by copier copies copy count counter counters coverage development
   document double dual duplex economy email facsimile fax faxes filing ftp full hdd image images impression
@@ -14,7 +15,7 @@ const counting = `all and application bw by copier copies copy count counter cou
   over page pages print printed printer printing prints receive received report scan scanned scanner scans send
   sent server sheet sheets side sided sides simplex single size small to total transmission twin two usb
   autres compteur copie copieur couleurs de deux envoi envois et imprimante numerisation recto telecopie verso
-  drucker gesamt kopie kopien kopierer zahler copia copias`;
+  drucker gesamt kopie kopien kopierer zahler copia copias copiadora copiar copiatrice kopieren col`;
 
 const supplies = `belt bias bk black bottle box cartridge cl cleaner cmy cmyk collection color colored colour
   consumed container cyan developer drum filled filter fuser fusing gray grayscale grey greyscale imaging ink is

@@ -9,6 +9,8 @@ export const recordings = {
   "recording.kept":
     "Only model, capabilities, state, supplies and counters are kept. Serial numbers, addresses, names, locations, jobs, address books and passwords are left out.",
   "recording.silent": "The device gave no answer. Check that it is on, then try again.",
+  "recording.partly-silent": "No answer by {names}. Check the device's settings, then try again.",
+  "recording.not-asked": "This device has no address at which the box can ask it.",
   "recording.legend":
     "“unanswered” lists what gave no answer or is not set up. “leftOut” counts the values that were removed or masked. “hidden” replaces an unknown word.",
   "cli.help.record": "Capture a device's answers for support",

@@ -12,6 +12,9 @@ export const recordings: Translation<typeof english> = {
   "recording.kept":
     "Seuls le modèle, les capacités, l'état, les consommables et les compteurs sont gardés. Numéros de série, adresses, noms, lieux, impressions, carnets d'adresses et mots de passe sont écartés.",
   "recording.silent": "L'appareil n'a pas répondu. Vérifiez qu'il est allumé, puis réessayez.",
+  "recording.partly-silent":
+    "Pas de réponse par {names}. Vérifiez les réglages de l'appareil, puis réessayez.",
+  "recording.not-asked": "Cet appareil n'a pas d'adresse où le boîtier puisse l'interroger.",
   "recording.legend":
     "« unanswered » liste ce qui n'a pas répondu ou n'est pas configuré. « leftOut » compte les valeurs retirées ou masquées. « hidden » remplace un mot inconnu.",
   "cli.help.record": "Capturer les réponses d'un appareil pour l'assistance",

@@ -258,7 +258,15 @@ export class PrinterMonitor {
         const snmp = this.#deps.accounting.query({ name: "printer", printer: name })?.snmp;
         const watched = trialLog?.begin(uri, { host: toOwnHost(deviceOf({ uri })), snmp });
         await watched?.ready;
-        const found = await calibrate({ device, clock, reference }, { progress: () => {}, signal });
+        const found = await calibrate({ device, clock, reference }, { progress: () => {}, signal }).catch(
+          (error: unknown) => {
+            watched?.end({
+              part: "calibration",
+              failure: (isFault(error) && error.trouble) || "not-finished",
+            });
+            throw error;
+          },
+        );
         const { impressions, sheets } = found.evidence ?? {};
         watched?.end({ part: "calibration", counted: impressions, sheets, failure: found.why });
         return found;

@@ -15,8 +15,9 @@ import { exercise, type PlayedDevice, startBoxFor } from "../../recordings/exerc
 import { tapIpp } from "../../recordings/ipp-tap.ts";
 import { collectLines, parseRecording, replay } from "../../recordings/replay.ts";
 import { needs } from "../../setup/tools.ts";
-import { furnishBox, type TestBox } from "../box-process.ts";
+import { furnishBox, hallConfig, type TestBox } from "../box-process.ts";
 import { formCluster, startBoxes, until } from "../boxes.ts";
+import { startHall } from "../hall.ts";
 
 async function record(box: TestBox, kind: string, name: string): Promise<string> {
   const file = join(box.data, `${name}.json`);
@@ -74,18 +75,39 @@ test("a PJL printer without SNMP is replayed as it answered, and its file says t
   const live = await collectLines(exercise(box, device));
   const text = await record(box, "printer", "hall");
   assert.equal(parseRecording(text).unanswered["snmp"], "no-answer");
+  assert.match(parseRecording(text).notice[0] ?? "", /SNMP/);
   const replayed = await replayWithoutNotes(text);
   const withoutSent = (lines: string[]) => lines.filter((line) => !line.startsWith("sent"));
   assert.deepEqual(withoutSent(replayed), withoutSent(live));
   assert.match(replayed.join("\n"), /SET QTY=2; SET DUPLEX=ON/);
 });
 
-test("a voter records a printer at another box with its calibration there, and an observer may not", {
+test("a calibration and a trial that broke off are in the file of a device that is off", async (t) => {
+  using agent = await startRecordedAgent(undefined);
+  const { box, printer } = await startHall(t, {
+    box: { config: `${hallConfig}snmp: { port: ${agent.port} }\n` },
+  });
+  const params = { copier: "cdi" };
+  const body = { address: "127.0.0.1", interface: "counters", profile: "standard" } as const;
+  await box.client.call("PUT /api/v1/copiers/{copier}", { params, body });
+  await printer.close();
+  await assert.rejects(box.client.call("POST /api/v1/copiers/{copier}/trial", { params, body: {} }));
+  await assert.rejects(box.quoin("printer", "calibrate", "hall"));
+
+  const copier = parseRecording(await record(box, "copier", "cdi"));
+  assert.equal(copier.unanswered["snmp"], "no-answer");
+  assert.equal(copier.trials.find(({ part }) => part === "counted")?.failure, "counters-unread");
+  const { notice, trials } = parseRecording(await record(box, "printer", "hall"));
+  assert.match(notice[0] ?? "", /gave no answer/);
+  assert.ok(trials.find(({ part }) => part === "calibration")?.failure);
+});
+
+test("a voter records a printer and a scanner at the box that has them, and an observer may not", {
   skip: needs("etcd"),
 }, async (t) => {
   const printer = await startFakePrinter();
   t.after(() => printer.close());
-  await using boxes = await startBoxes(2);
+  await using boxes = await startBoxes(2, ["", "version: 1"]);
   await formCluster(boxes, 1);
   const [voter, observer] = [boxes.at(0), boxes.at(1)];
   const uriAt = ({ ready }: TestBox): string => `ipp://localhost:${printer.port}/ipp/print?box=${ready.box}`;
@@ -101,6 +123,16 @@ test("a voter records a printer at another box with its calibration there, and a
     [["calibration", 6]],
   );
   await assert.rejects(record(observer, "printer", "office"), /box-observes/);
+  await using scanner = await startEsclScanner(scannedPage);
+  await voter.client.call("PUT /api/v1/scanning/scanners/{scanner}", {
+    params: { scanner: "glass" },
+    body: { terminal: "hall", escl: scanner.address },
+  });
+  assert.ok(parseRecording(await record(voter, "scanner", "glass")).escl);
+  await until(
+    () => assert.rejects(record(observer, "scanner", "glass"), /box-observes/).then(() => true),
+    "the observer leaves the scanner to the box of its terminal",
+  );
   await observer.stop();
   await assert.rejects(record(voter, "printer", "hall"), /box-silent/);
 });

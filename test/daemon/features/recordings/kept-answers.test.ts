@@ -62,10 +62,25 @@ test("nothing is left of a name, an address or an identifier, in a free text or 
 
 test("a model keeps its number and loses the serial number after it", () => {
   const keep = (model: string) => new TextFilter(["9912ABC"]).keepModel("any", model);
-  for (const model of ["HP LaserJet 400 M401dw", "TOSHIBA e-STUDIO3515AC", "Canon iR-ADV C5535", "P-4532DN"])
+  for (const model of [
+    "HP LaserJet 400 M401dw",
+    "TOSHIBA e-STUDIO3515AC",
+    "Canon iR-ADV C5535",
+    "P-4532DN",
+    "SHARP BP-70C31",
+    "Lexmark MX822adtfe",
+    "RICOH MP 305+",
+    "Xerox® C235",
+  ])
     assert.equal(keep(model), model);
   assert.equal(keep("Dell S5830dn 7015ABC LW62.DN4"), "Dell S5830dn hidden1 hidden2");
+  assert.equal(keep("Xerox AltaLink C8035; SN 3TX123456"), "Xerox AltaLink C8035; hidden1 hidden2");
   assert.equal(keep("Lexmark 9912ABC"), "Lexmark hidden1");
+});
+
+test("a recording keeps the abbreviated name by which the box finds a Ricoh's two-colour copies", () => {
+  const name = "Counter:Copy:Single/Two-col.";
+  assert.equal(new TextFilter().keepWords("any", name), name);
 });
 
 test("a recording keeps every counter of every make, with its name", async () => {
@@ -129,7 +144,7 @@ test("a recording keeps only known IPP attributes, and hides a site's own word a
     uri("printer-uri-supported", "ipp://10.1.2.3/"),
     integer("vendor-pin-default", 4711),
     nameValue("media-type-supported", "custom-dupont"),
-    keyword("media-supported", "iso_a4_210x297mm", "custom_dupont_100x200mm"),
+    keyword("media-supported", "iso_a4_210x297mm", "custom_dupont_100x200mm", "na_Amélie_4x6in"),
     { name: "media-col-ready", values: [{ tag: tags.begCollection, value: members }] },
     {
       name: "printer-input-tray",
@@ -141,6 +156,7 @@ test("a recording keeps only known IPP attributes, and hides a site's own word a
     "media-supported": [
       [tags.keyword, "iso_a4_210x297mm"],
       [tags.keyword, "custom_hidden1_100x200mm"],
+      [tags.keyword, "na_hidden2_4x6in"],
     ],
     "media-col-ready": [[tags.begCollection, { "media-type": [[tags.keyword, "custom-hidden1"]] }]],
     "printer-input-tray": [[tags.octetString, "level=-3;name=hidden1;"]],
