@@ -4,6 +4,7 @@ import { generateKeyPairSync } from "node:crypto";
 import { readdir, rm } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { test } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
 import { turnMs } from "../../../../daemon/domain/boxes/rollout.ts";
 import { refuse } from "../../../../daemon/domain/refusal.ts";
 import { refuseFile } from "../../../../daemon/features/updates/update-files.ts";
@@ -177,10 +178,11 @@ test("a cluster of PCs and ARM boards is updated whole by two uploads to one box
 test("the console says which file is missing while no box can install those that were sent", async (t) => {
   const site = await RolloutSite.create(t, { a: {} });
   const { accounting, rollouts } = site.at("a");
+  const context = partial<UpdatesContext>({ accounting: partial<Accounting>(accounting), rollouts });
   const readAfter = async (file: Buffer): Promise<string> => {
     await site.upload("a", file);
     await site.settle();
-    const { sentence, boxes } = toRolloutView(partial<UpdatesContext>({ accounting, rollouts }), "en");
+    const { sentence, boxes } = toRolloutView(context, "en");
     return `${sentence} ${boxes[0]?.sentence}`;
   };
   assert.match(await readAfter(createBundle({ ...release, architecture: "arm64" })), /waits.*file for PCs/);
