@@ -1,6 +1,7 @@
 // The command line's HTTP client for a box's API. It imports only the types of the API's definition
 // (`Contract`). A route is named by its method and path.
-import { createWriteStream } from "node:fs";
+import { createReadStream, createWriteStream } from "node:fs";
+import { stat } from "node:fs/promises";
 import { type ClientRequest, type IncomingMessage, request } from "node:http";
 import type { Socket } from "node:net";
 import { createInterface } from "node:readline";
@@ -77,18 +78,21 @@ export type OrUndefined<Fields> = {
 };
 type Parts<Input> = { [Part in keyof Input]: OrUndefined<Input[Part]> };
 
+/** A file is read while it is sent, because a small box has no room for a whole update. */
+type SentDocument = Uint8Array | { readonly file: string };
+
 /** Input of a call. Requests that move money carry an idempotency key, `once`. */
 type Call<N extends RouteName> = Parts<ClientInput<Contract[N]>> &
   (Contract[N] extends { readonly repeat: "by-key" } ? { readonly once: string } : unknown) &
   (Contract[N] extends { readonly document: readonly string[] }
-    ? { readonly document?: Uint8Array }
+    ? { readonly document?: SentDocument }
     : unknown);
 type UntypedInput = {
   params?: Record<string, unknown>;
   query?: Record<string, unknown>;
   body?: unknown;
   once?: string;
-  document?: Uint8Array;
+  document?: SentDocument;
 };
 
 /**
@@ -202,14 +206,18 @@ export class Client {
     );
     for (const [name, value] of Object.entries(input.query ?? {}))
       if (value !== undefined) url.searchParams.set(name, String(value));
-    const body = input.document ?? (input.body === undefined ? undefined : JSON.stringify(input.body));
+    const body =
+      input.document ?? (input.body === undefined ? undefined : Buffer.from(JSON.stringify(input.body)));
     const type = input.document ? "application/octet-stream" : "application/json";
     const headers: Record<string, string> = {
       "accept-language": this.#language,
       ...("token" in target ? { authorization: `Bearer ${target.token}` } : {}),
       ...(body === undefined
         ? {}
-        : { "content-type": type, "content-length": String(Buffer.byteLength(body)) }),
+        : {
+            "content-type": type,
+            "content-length": String("file" in body ? (await stat(body.file)).size : body.length),
+          }),
       ...defined({ "idempotency-key": input.once }),
     };
     const secure = url.protocol === "https:" ? await this.#connect(url, target) : undefined;
@@ -238,7 +246,8 @@ export class Client {
       sent.on("error", (cause: NodeJS.ErrnoException) =>
         reject(cause instanceof Fault || signal?.aborted ? cause : toConnectionFault(cause, target)),
       );
-      sent.end(body);
+      if (body && "file" in body) sendFile(body.file, sent, reject);
+      else sent.end(body);
     });
   }
 
@@ -249,6 +258,15 @@ export class Client {
       throw cause instanceof Fault ? cause : toConnectionFault(cause, target);
     });
   }
+}
+
+/** A box may answer before it has the whole file, so only a failure to read ends the request. */
+function sendFile(path: string, sent: ClientRequest, fail: (error: Error) => void): void {
+  const file = createReadStream(path).once("error", (error) => {
+    fail(error);
+    sent.destroy();
+  });
+  file.pipe(sent).once("close", () => file.destroy());
 }
 
 /** Reads the ISO 4217 currency code from the response header; undefined if it is missing or malformed. */

@@ -171,7 +171,7 @@ async function installUpdate({ client, say }: Context, file: string): Promise<st
   };
   if (release !== undefined && !isWorthTrying(release, withBuildTimeInSeconds(running), lastAttempt))
     return say("stick.not-newer", { version: release.version });
-  const { version } = await client.call("POST /api/v1/update", { document: await readFile(file) });
+  const { version } = await client.call("POST /api/v1/update", { document: { file } });
   return say("update.taken", { version });
 }
 

@@ -1,6 +1,5 @@
 // The `update` command: installs a new release on an appliance or on all boxes, or shows how far that is.
 import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { command, flag, usageError } from "../../../cli/declare.ts";
 import type { RolloutView } from "../routes/rollout.ts";
@@ -31,7 +30,7 @@ export const updateCommand = command("update [file]", {
       const path = resolve(file);
       if (!existsSync(path)) throw usageError("cli.usage.no-update", { file: path });
       const route = all ? "POST /api/v1/update/all" : "POST /api/v1/update";
-      const value = await client.call(route, { document: await readFile(path) });
+      const value = await client.call(route, { document: { file: path } });
       return { value, lines: say(all ? "rollout.running" : "update.taken", value) };
     }
     if (state || all) {
