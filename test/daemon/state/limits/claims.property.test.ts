@@ -127,8 +127,9 @@ function checkCard(
   if (quotas && black[0]) checkQuotas(site, user, quotas, black[0]);
   for (const loss of card.losses.filter((each) => includes(each, user) && !each.isPartial)) {
     seen.add(`${loss.about} loses`);
+    // A quota's refusal does not tell whether a rule had turned the page black.
     if (loss.function === "print-color" && card.rights?.all["print-color"] === true)
-      assert.equal(color.length, 0);
+      assert.equal(color.filter(({ refused }) => !refused || loss.by !== "rule").length, 0);
     if (loss.about === "payer") assert.ok(black.every((each) => each.payer !== card.payer?.pays));
   }
   const isPriceDisputed = [...card.losses, ...card.disagreements].some(({ about }) => about === "price");
@@ -200,7 +201,8 @@ function checkPeople(site: RandomSite): void {
 }
 
 test("whatever a page says about a person's printing holds for a real job of that person", () => {
-  for (let seed = testSeed; seed < testSeed + (isSweep ? 2_000 : 30); seed++) {
+  const sites = isSweep ? 2_000 : 30;
+  for (let seed = testSeed; seed < testSeed + sites; seed++) {
     const pick = createPicker(seed);
     const site = createRandomSite(pick);
     try {
