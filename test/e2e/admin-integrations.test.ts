@@ -153,6 +153,9 @@ test("starting a school year needs a second administrator's approval, and can be
   const window = await consoleOn("/admin/security");
   const page = window.page;
   const pictures = picturesIn(window);
+  await page.getByLabel("Montant permis sans accord").fill("0");
+  await page.getByText("Indiquez plus que 0").waitFor();
+  await page.getByLabel("Montant permis sans accord").fill("");
   await page.getByLabel("Personnes modifiables sans accord").fill("2");
   await page.getByRole("button", { name: "Enregistrer les limites" }).click();
   await page.getByRole("link", { name: "Voir les demandes" }).click();

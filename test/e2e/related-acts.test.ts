@@ -19,7 +19,7 @@ test("an administrator gives a role from Security, and opens a grant's account f
   const { page, picture } = await openConsole(t, box, {}, "/admin/security");
   await page.getByRole("link", { name: say("fr", "find.act.role") }).click();
   await page.getByRole("combobox", { name: say("fr", "find.who") }).fill("yvo");
-  await page.getByRole("option", { name: "Yvonne Roy" }).click();
+  await page.getByRole("combobox", { name: say("fr", "find.who") }).press("Enter");
   await page.getByRole("checkbox", { name: say("fr", "roles.cashier") }).waitFor();
 
   await page.goto(new URL("/admin/budgets?add=1", box.ready.http).href);

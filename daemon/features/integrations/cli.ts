@@ -124,7 +124,8 @@ function describeWebhookState({ say, date }: Context, { failure }: WebhookView):
 }
 
 function formatLimits({ say, money }: Context, rule: { amount: number; people: number }): string {
-  return `${say("approval.amount")} ${money(rule.amount)} · ${say("approval.people")} ${rule.people}`;
+  const none = say("approval.no-limit");
+  return `${say("approval.amount")} ${rule.amount ? money(rule.amount) : none} · ${say("approval.people")} ${rule.people || none}`;
 }
 
 function formatApprovals(context: Context, { rule, acts }: Answer<"GET /api/v1/approvals">): Lines {

@@ -1,4 +1,6 @@
 // One quiet line under a tab, with the search's actions that people look for there but that stand elsewhere.
+import { Anchor, Box } from "@mantine/core";
+import { useState } from "react";
 import { useLocation } from "wouter";
 import { useAddressParams } from "../../shared/address.ts";
 import { lazySection } from "../../shared/lazy-section.tsx";
@@ -46,6 +48,9 @@ export function RelatedActs({ tab }: { readonly tab: MenuTab }) {
   const { params, put } = useAddressParams();
   const may = usePermissions();
   const hidden = useHiddenTabs();
+  // On a phone the links would take four rows, so a button unfolds them.
+  const [unfolded, unfold] = useState<string>();
+  const isUnfolded = unfolded === tab.key;
   const personActs = listPersonActs(may);
   const permitted = [
     ...listActs({ pages: listNamedPages(may), may }).filter(({ topic }) => !topic || !hidden.includes(topic)),
@@ -56,9 +61,19 @@ export function RelatedActs({ tab }: { readonly tab: MenuTab }) {
   if (!links?.length) return null;
   return (
     <div className={classes.related}>
-      {say("find.also")}
+      <Box visibleFrom="sm">{say("find.also")}</Box>
+      <Anchor
+        component="button"
+        type="button"
+        hiddenFrom="sm"
+        inherit
+        aria-expanded={isUnfolded}
+        onClick={() => unfold(isUnfolded ? undefined : tab.key)}
+      >
+        {say("find.also.more")}
+      </Anchor>
       {links.map(({ name, at }) => (
-        <PageLink key={name} href={at} inherit flex="none">
+        <PageLink key={name} href={at} inherit {...(!isUnfolded && { visibleFrom: "sm" })}>
           {say(`find.act.${name}`)}
         </PageLink>
       ))}

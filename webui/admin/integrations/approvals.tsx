@@ -1,6 +1,6 @@
 // Page of large operations that await a second administrator's approval, and the thresholds above which
 // approval is needed.
-import { Button, Group, NumberInput, SimpleGrid, Stack, Text } from "@mantine/core";
+import { Button, Group, SimpleGrid, Stack, Text } from "@mantine/core";
 import type { LargeActView } from "../../../daemon/features/integrations/routes/approvals.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
@@ -14,6 +14,7 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import { nameActor } from "../../../daemon/words/actors.ts";
+import { CountInput } from "../parts/count-input.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { PageLink } from "../../shared/links.tsx";
 
@@ -116,24 +117,24 @@ export function ApprovalThresholds() {
 function ThresholdForm(saved: { readonly amount: number; readonly people: number }) {
   const { say } = useWords();
   const form = useFields({
-    amount: saved.amount as number | undefined,
-    people: saved.people as number | string,
+    amount: saved.amount || undefined,
+    people: saved.people || undefined,
   });
   const { amount, people } = form.values;
   const save = useApiAction("PUT /api/v1/approvals", {
-    body: { amount: amount ?? 0, people: Number(people) || 0 },
+    body: { amount: amount ?? 0, people: people ?? 0 },
+  });
+  // The box takes 0 for no limit, which is the opposite of what somebody who types it means.
+  const describe = (name: "amount" | "people") => ({
+    label: say(`approval.${name}`),
+    placeholder: say("approval.no-limit"),
+    error: form.values[name] === 0 && say("approval.zero"),
   });
   return (
-    <Form action={save} isReady={amount !== undefined} gap="sm">
+    <Form action={save} isReady={amount !== 0 && people !== 0} gap="sm">
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        <MoneyInput label={say("approval.amount")} first={saved.amount} onAmount={form.set("amount")} />
-        <NumberInput
-          label={say("approval.people")}
-          {...form.getInputProps("people")}
-          min={0}
-          allowDecimal={false}
-          hideControls
-        />
+        <MoneyInput {...describe("amount")} first={amount} onAmount={form.set("amount")} />
+        <CountInput {...describe("people")} value={people} change={form.set("people")} hideControls />
       </SimpleGrid>
       <Hint>{say("approval.rule.hint")}</Hint>
       <FormFoot label={say("approval.save")} variant="default" />

@@ -1,7 +1,7 @@
 // User picker that works with any number of users, because the box searches as the text is typed.
 import { Select } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
-import { useState } from "react";
+import { type KeyboardEvent, useEffect, useState } from "react";
 import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -17,8 +17,11 @@ interface Props {
 export function PersonSelect({ label, chosen, choose }: Props) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
-  const [search] = useDebouncedValue(toSearch(typed.replace(/ \(.*$/, "")), 150);
-  const { data } = useApi("GET /api/v1/users", {
+  const [isOpen, setOpen] = useState(false);
+  const [entered, setEntered] = useState<string>();
+  const wanted = toSearch(typed.replace(/ \(.*$/, ""));
+  const [search] = useDebouncedValue(wanted, 150);
+  const { data, isPlaceholderData } = useApi("GET /api/v1/users", {
     query: { limit: maxResults, ...(search === "" ? {} : { search }) },
     isAbortable: true,
     keepsPrevious: true,
@@ -28,6 +31,21 @@ export function PersonSelect({ label, chosen, choose }: Props) {
       value: login,
       label: name === login ? login : `${name} (${login})`,
     })) ?? [];
+  // Enter takes the typed login or else the first match, once the box has answered for all that was typed.
+  useEffect(() => {
+    if (entered !== search || !data || isPlaceholderData) return;
+    setEntered(undefined);
+    const first = data.users.find(({ login }) => login === search) ?? data.users[0];
+    setOpen(!first);
+    if (first) choose(first.login);
+  });
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const isChosen = people.some(({ value, label }) => value === chosen && label === typed);
+    // The list itself handles Enter on a person whom the arrow keys have reached.
+    if (event.key !== "Enter" || event.defaultPrevented || !isOpen || isChosen || wanted === "") return;
+    event.preventDefault();
+    setEntered(wanted);
+  };
   return (
     <Select
       label={label}
@@ -36,7 +54,14 @@ export function PersonSelect({ label, chosen, choose }: Props) {
       onChange={(login) => choose(login ?? undefined)}
       searchable
       searchValue={typed}
-      onSearchChange={setTyped}
+      onSearchChange={(text) => {
+        setTyped(text);
+        setEntered(undefined);
+      }}
+      dropdownOpened={isOpen}
+      onDropdownOpen={() => setOpen(true)}
+      onDropdownClose={() => setOpen(false)}
+      wrapperProps={{ onKeyDown }}
       // Do not filter in the browser: the box has already filtered the options.
       filter={({ options }) => options}
       data={

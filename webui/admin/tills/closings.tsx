@@ -7,6 +7,7 @@ import { Box, Text } from "@mantine/core";
 import { useSearchParams } from "wouter";
 import type { TillLineView } from "../../../daemon/features/tills/routes.ts";
 import { formatSpan } from "../../../daemon/words/format.ts";
+import { Hint } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { PageHead } from "../parts/page-head.tsx";
@@ -76,6 +77,7 @@ export function LastClosings({ till }: { readonly till: string }) {
   );
   return (
     <Section title={say("admin.page.closings")} aside={link}>
+      {data?.lines.length === 0 && <Hint>{say("till.closings.none.hint")}</Hint>}
       {data?.lines.map((line) => (
         <Text key={line.id} size="sm">
           {nameLine(words, line)} · {say("till.taken")} {money(totalsOf(line).taken)}

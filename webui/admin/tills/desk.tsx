@@ -91,7 +91,7 @@ function Desk({ columns }: { readonly columns: number }) {
         <LastReceipts till={till} />
       </SimpleGrid>
       <Hint>
-        {say(till.open.by === "api" ? "till.opened.by-program" : "till.opened.by", {
+        {say("till.opened.by", {
           name: nameActor(language, { by: till.open.by, byName: till.open.name }, "within"),
           at: moment(till.open.at),
         })}

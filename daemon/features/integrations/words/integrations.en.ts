@@ -113,7 +113,7 @@ export const integrations = {
   "approval.hint": "Large changes and new administrators wait for a second administrator.",
   "approval.amount": "Amount allowed without approval",
   "approval.people": "People changed at once without approval",
-  "approval.rule.hint": "Enter 0 for no limit. Raising a limit needs approval too.",
+  "approval.rule.hint": "Raising or removing a limit needs approval too.",
   "approval.save": "Save the limits",
   "approval.none": "Nothing to approve.",
   "approval.kind.credit": "Give money",
@@ -132,6 +132,7 @@ export const integrations = {
   "approval.own": "Another administrator must approve it before {at}.",
   "approval.withdraw": "Cancel the request",
   "approval.no-limit": "no limit",
+  "approval.zero": "Enter more than 0, or leave empty for no limit.",
   "doctor.approvals-wait": {
     one: "{n} large change needs a second administrator.",
     other: "{n} large changes need a second administrator.",

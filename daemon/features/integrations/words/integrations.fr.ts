@@ -117,7 +117,7 @@ export const integrations: Translation<typeof english> = {
   "approval.hint": "Les grands changements attendent un second administrateur.",
   "approval.amount": "Montant permis sans accord",
   "approval.people": "Personnes modifiables sans accord",
-  "approval.rule.hint": "0 : aucune limite. Relever une limite demande aussi un accord.",
+  "approval.rule.hint": "Relever ou retirer une limite demande aussi un accord.",
   "approval.save": "Enregistrer les limites",
   "approval.none": "Rien à approuver.",
   "approval.kind.credit": "Donner de l'argent",
@@ -136,6 +136,7 @@ export const integrations: Translation<typeof english> = {
   "approval.own": "Un autre administrateur doit l'approuver avant le {at}.",
   "approval.withdraw": "Annuler la demande",
   "approval.no-limit": "aucune limite",
+  "approval.zero": "Indiquez plus que 0, ou laissez vide pour ne rien limiter.",
   "doctor.approvals-wait": {
     one: "{n} grand changement attend un second administrateur.",
     other: "{n} grands changements attendent un second administrateur.",

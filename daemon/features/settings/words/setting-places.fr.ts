@@ -66,6 +66,7 @@ export const settingPlaces: Translation<typeof english> = {
   "find.whose": "{act} :",
   "find.who": "Pour qui ? Tapez un nom.",
   "find.also": "Aussi :",
+  "find.also.more": "Voir aussi…",
   "find.act.card": "Donner ou retirer une carte",
   "find.act.password": "Changer un mot de passe",
   "find.act.code": "Changer un code",

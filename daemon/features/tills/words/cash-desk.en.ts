@@ -9,7 +9,6 @@ export const cashDesk = {
   "till.none.hint": "An administrator adds one on this page.",
   "till.beyond": "Pay in at least {amount}: this till may hold {most} in cash.",
   "till.opened.by": "Opened by {name}, {at}.",
-  "till.opened.by-program": "Opened by a program, {at}.",
   "till.empty": "Pay in to the accountant",
   "till.empty.hint": "Enter what you hand over.",
   "till.empty.act": "Record the deposit",
@@ -29,7 +28,7 @@ export const cashDesk = {
   "till.help": "How the cash desk works",
   "till.pay": "Take payment",
   "till.person": "Card, name or guest's code",
-  "till.person.hint": "Show the card, or type a name or a code",
+  "till.person.hint": "Show a card, or type",
   "till.visit": {
     one: "{n} document, {pages}, {amount} to pay",
     other: "{n} documents, {pages}, {amount} to pay",

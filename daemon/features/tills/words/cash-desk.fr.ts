@@ -12,7 +12,6 @@ export const cashDesk: Translation<typeof english> = {
   "till.none.hint": "Un administrateur l'ajoute sur cette page.",
   "till.beyond": "Versez au moins {amount} : cette caisse peut contenir {most} en espèces.",
   "till.opened.by": "Ouverte par {name}, {at}.",
-  "till.opened.by-program": "Ouverte par un programme, {at}.",
   "till.empty": "Verser au comptable",
   "till.empty.hint": "Saisissez ce que vous remettez.",
   "till.empty.act": "Enregistrer le versement",
@@ -32,7 +31,7 @@ export const cashDesk: Translation<typeof english> = {
   "till.help": "Comment marche la caisse",
   "till.pay": "Encaisser",
   "till.person": "Carte, nom ou code d'invité",
-  "till.person.hint": "Passez la carte, tapez un nom ou un code",
+  "till.person.hint": "Passez la carte ou tapez",
   "till.visit": {
     one: "{n} document, {pages}, {amount} à payer",
     other: "{n} documents, {pages}, {amount} à payer",
