@@ -6,6 +6,7 @@ import type { Reach } from "../domain/access/role-permissions.ts";
 import { sumAll } from "../domain/sum.ts";
 import { keys } from "./keys.ts";
 import { createPrepayTest, PersonKinds } from "./person-kinds.ts";
+import { createCaveatFinder } from "./print-caveats.ts";
 import { SampleSite } from "./sample-site.ts";
 import type { StateReader } from "./reader.ts";
 
@@ -16,6 +17,8 @@ export interface BlockedPeople {
   readonly units: readonly string[];
   /** The number of further departments or groups. */
   readonly moreUnits: number;
+  /** Set if a rule gives some of their documents another price or payer, so that those might print. */
+  readonly hasExceptions?: true;
 }
 
 const maxNamedUnits = 2;
@@ -31,13 +34,21 @@ export function* countBlockedPeople(state: StateReader, within: Reach): LongWork
     return { hindrance: hindrance?.obstacle === "credit" && prepays(samples.choice) ? undefined : hindrance };
   });
   const blocked: { obstacle: Obstacle; unit: string; people: number }[] = [];
+  const findCaveats = createCaveatFinder(state);
+  const excepted = new Set<Obstacle>();
   const printingUnits = new Set<string>();
   for (const { kind, members, department, groups } of yield* kinds.listCohorts(within)) {
     yield;
     const { hindrance } = kind;
     const unit = findUnitTitle(state, department, groups[0]);
     const people = hindrance ? members.filter(({ funds }) => funds < hindrance.missing).length : 0;
-    if (hindrance && people > 0) blocked.push({ obstacle: hindrance.obstacle, unit, people });
+    if (hindrance && people > 0) {
+      const { obstacle } = hindrance;
+      blocked.push({ obstacle, unit, people });
+      const isAboutPaying = obstacle !== "right" && obstacle !== "rule";
+      if (isAboutPaying && findCaveats({ groups, department, members }).includes("price"))
+        excepted.add(obstacle);
+    }
     // People without a unit, such as administrators, count as out of credit only if nobody can print.
     if (people < members.length) printingUnits.add(unit).add(noUnit);
   }
@@ -51,7 +62,10 @@ export function* countBlockedPeople(state: StateReader, within: Reach): LongWork
       .sort(([, a], [, b]) => b - a)
       .flatMap(([unit]) => (unit === noUnit ? [] : [unit]));
     const moreUnits = Math.max(0, units.length - maxNamedUnits);
-    return people === 0 ? [] : [{ obstacle, people, units: units.slice(0, maxNamedUnits), moreUnits }];
+    const marks = excepted.has(obstacle) ? ({ hasExceptions: true } as const) : {};
+    return people === 0
+      ? []
+      : [{ obstacle, people, units: units.slice(0, maxNamedUnits), moreUnits, ...marks }];
   });
 }
 

@@ -7,9 +7,11 @@ import type { GroupFacts } from "../domain/limits/group-overview.ts";
 import { describeLikeness, type Members, type Outcome } from "../domain/limits/group-tally.ts";
 import { quotaAccount, spanAt, termsOf } from "../domain/limits/quota.ts";
 import { type LongWork, mapInSteps } from "../domain/long-work.ts";
+import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { listOverrulings } from "./overruled-settings.ts";
 import { type Cohort, createPrepayTest, PersonKinds } from "./person-kinds.ts";
+import { createCaveatFinder } from "./print-caveats.ts";
 import { storedQuotaAccount } from "./quota-usage.ts";
 import type { StateReader } from "./reader.ts";
 import type { CountedLimit } from "./remaining-quota.ts";
@@ -31,8 +33,12 @@ export function* readGroupFacts(state: StateReader, within: Reach): LongWork<Gro
   yield* prepareRights(state);
   const site = new SampleSite(state, within);
   const kinds = new PersonKinds(site, createSummarizer(site));
+  const findCaveats = createCaveatFinder(state);
   const members: Members[] = [];
-  for (const cohort of yield* kinds.listCohorts(within)) members.push(...(yield* toMembers(state, cohort)));
+  for (const cohort of yield* kinds.listCohorts(within)) {
+    const caveats = findCaveats(cohort);
+    for (const each of yield* toMembers(state, cohort)) members.push({ ...each, caveats });
+  }
   return {
     units: listStoredUnits(state, "group"),
     rights: readAllRights(state),
@@ -42,11 +48,13 @@ export function* readGroupFacts(state: StateReader, within: Reach): LongWork<Gro
     prices: [...state.scan("/q/price/")].map((profile) => pricesAt(profile, state.at)),
     members,
     // An operator learns nothing of the budget and the quota of a department beyond their reach.
-    imagine: (groups, department = anyDepartment) =>
-      kinds.imagine({
-        groups,
-        department: isWithinReach(within, { department }) ? department : anyDepartment,
-      }),
+    imagine: (groups, named = anyDepartment) => {
+      const department = isWithinReach(within, { department: named }) ? named : anyDepartment;
+      return {
+        outcome: kinds.imagine({ groups, department }),
+        caveats: findCaveats({ groups: groupsOf(state, { groups, department }), department, members: [] }),
+      };
+    },
   };
 }
 

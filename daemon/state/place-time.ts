@@ -45,6 +45,14 @@ export function isClosedTo(
   const { whenClosed = "everybody", zone = "UTC" } = calendar;
   if (whenClosed === "everybody" || isPlaceOpen(calendar, site, at, zoneOfSite(view, site, zone)))
     return false;
+  return !mayPrintWhileClosed(calendar, groupsOf(view, user));
+}
+
+export function mayPrintWhileClosed(
+  { whenClosed = "everybody" }: PlaceCalendar,
+  groups: readonly string[],
+): boolean {
+  if (whenClosed === "everybody") return true;
   const admitted = whenClosed.map(foldForSearch);
-  return !groupsOf(view, user).some((group) => admitted.includes(foldForSearch(group)));
+  return groups.some((group) => admitted.includes(foldForSearch(group)));
 }

@@ -89,6 +89,8 @@ test("the home page answers the question of each of the reader's roles", { skip,
     "Comptes en ordre",
     "Voir le comptage",
     "Dernières modifications",
+    "Mois par mois",
+    "En cours",
     say("fr", "till.float"),
     "Encore incertain",
   );

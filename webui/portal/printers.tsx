@@ -17,6 +17,7 @@ const maxShown = 20;
 export function MyPrintersPage() {
   const { say, money, language } = useWords();
   const { data, error } = useApi("GET /api/v1/me/printers");
+  const caveats = useApi("GET /api/v1/me").data?.caveats ?? [];
   const [search, setSearch] = useState("");
   if (error && !data) return <UnreachableNotice />;
   const words = foldForSearch(search).split(" ");
@@ -28,6 +29,7 @@ export function MyPrintersPage() {
       <Title order={1} size="h3">
         {say("portal.printers")}
       </Title>
+      {caveats.length > 0 && <Hint>{caveats.map((each) => say(`caveat.${each}`)).join(" ")}</Hint>}
       {!data && <Skeleton h={100} />}
       {data?.printers.length === 0 && (
         <EmptyState title={say("portal.printers.none")}>{say("portal.printers.none.hint")}</EmptyState>

@@ -19,7 +19,7 @@ import { queueUploads, useUploads } from "./upload-queue.ts";
 import classes from "./waiting.module.css";
 
 const UploadCards = lazySection(() => import("./upload-cards.tsx").then((file) => file.UploadCards), 64);
-import { DebtNotice, OfferedRemainder, ShareRemainder } from "./what-pays.tsx";
+import { DebtNotice, OfferedRemainder, PayerCaveat, ShareRemainder } from "./what-pays.tsx";
 
 const MyScansSection = lazySection(() => import("./scans.tsx").then((file) => file.MyScansSection), 0);
 const CloudFiles = lazySection(() => import("./cloud-files.tsx").then((file) => file.CloudFiles), 0);
@@ -67,6 +67,7 @@ export function WaitingJobs({ me }: { readonly me: MeView | undefined }) {
       {me && <DebtNotice me={me} />}
       {me && <OfferedRemainder me={me} />}
       {me && <ShareRemainder me={me} />}
+      {me && <PayerCaveat me={me} />}
       {picker.field}
       <ApprovalsLink />
       {(uploads.refused > 0 || uploads.all.some(({ state }) => state.is !== "done")) && <UploadCards />}

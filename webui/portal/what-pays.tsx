@@ -3,7 +3,7 @@ import { Text } from "@mantine/core";
 import type { MeView } from "../../daemon/features/people/routes/me.ts";
 import { describeRemainder } from "../../daemon/words/offered-pages.ts";
 import { payerLabel } from "../../daemon/words/purses.ts";
-import { ErrorAlert } from "../shared/states.tsx";
+import { ErrorAlert, Hint } from "../shared/states.tsx";
 import { useWords, type Words } from "../shared/words.tsx";
 import { formatIsoDay } from "../../daemon/words/clicks.ts";
 
@@ -43,6 +43,11 @@ export function OfferedRemainder({ me: { offered, limited, spendable, payer } }:
       })}
     </Text>
   );
+}
+
+export function PayerCaveat({ me: { caveats } }: { readonly me: MeView }) {
+  const { say } = useWords();
+  return caveats.includes("price") ? <Hint>{say("caveat.price")}</Hint> : null;
 }
 
 /** The header cannot tell a debt from an empty credit, and shows neither where a budget pays. */

@@ -7,7 +7,6 @@ import {
   type Loss,
   type Members,
   nameSetting,
-  type Outcome,
   tallyLosses,
   tallyTerms,
 } from "./group-tally.ts";
@@ -17,6 +16,8 @@ import type { Unit } from "../people/organisational-unit.ts";
 import type { PriceProfile } from "../jobs/price.ts";
 import type { Rule } from "./print-rule.ts";
 import {
+  type Caveat,
+  caveats,
   type Obstacle,
   type Overruling,
   type PrintTerms,
@@ -27,12 +28,14 @@ import type { OwnedPayerSetting, Purse } from "./purse.ts";
 import type { Quota } from "./quota.ts";
 import { foldForSearch } from "../search-text.ts";
 
+type FirstMember = Pick<Members, "outcome" | "caveats">;
+
 export interface GroupFacts {
   /** The groups that have a record. */
   readonly units: readonly Unit[];
   readonly members: readonly Members[];
   /** Returns the outcome of somebody who is only in these groups, and in this department. */
-  readonly imagine: (groups: readonly string[], department: string | undefined) => Outcome;
+  readonly imagine: (groups: readonly string[], department: string | undefined) => FirstMember;
   readonly rights: Rights;
   readonly quotas: readonly Quota[];
   readonly payers: readonly OwnedPayerSetting[];
@@ -78,6 +81,10 @@ export interface GroupCard extends Readonly<Group> {
   /** The topics on which this group has the same terms as its first parent group. */
   readonly inherits: readonly TermTopic[];
   readonly exceptions: readonly Exception[];
+  /** Those that concern at least one of its people, or would concern the first. */
+  readonly caveats: readonly Caveat[];
+  /** Set if its first parent group has the same caveats. */
+  readonly inheritsCaveats: boolean;
   /** Its settings that lose, with the title of what wins. */
   readonly losses: readonly Loss[];
   /** The number of printers at which somebody who is only in this group, and those around it, may print. */
@@ -205,14 +212,14 @@ function findObstacle({ members }: Pick<GroupCard, "members">): GroupCard["obsta
 function* buildCard(
   groups: Groups,
   group: Group,
-  first: Outcome,
+  first: FirstMember,
   parent: GroupCard | undefined,
 ): LongWork<GroupCard> {
   // The sentences of everybody's card are about people who have nothing from a group.
   const counted = group === groups.everybody ? [] : group.members;
-  const { terms, exceptions } = tallyTerms(counted, first);
+  const { terms, exceptions } = tallyTerms(counted, first.outcome);
   yield;
-  const members = counted.length > 0 ? counted : [{ groups: [], people: [], outcome: first }];
+  const members = counted.length > 0 ? counted : [{ groups: [], people: [], ...first }];
   const losses = tallyLosses(foldForSearch(group.name), members);
   yield;
   // A group that wins over a group that it is in makes an exception on purpose.
@@ -222,6 +229,7 @@ function* buildCard(
     ),
   );
   const obstacle = findObstacle(group);
+  const found = caveats.filter((caveat) => members.some((each) => each.caveats?.includes(caveat)));
   const hasOwnBudget = group.department !== undefined && terms.payer.pays === "department";
   return {
     ...group,
@@ -233,8 +241,10 @@ function* buildCard(
         !(about === "payer" && hasOwnBudget),
     ),
     exceptions,
+    caveats: found,
+    inheritsCaveats: found.join() === parent?.caveats.join(),
     losses: selectLosses(groups, losses, members, disputed),
-    openPrinters: first.terms.printers,
+    openPrinters: first.outcome.terms.printers,
     purses: [...new Set(group.members.map(({ outcome }) => outcome.purse))],
     disagreements: listDisagreements(groups, disputed),
     ...defined({ obstacle: obstacle && parent && findObstacle(parent) === obstacle ? undefined : obstacle }),

@@ -5,6 +5,7 @@ import type { UserId } from "../ids.ts";
 import { foldForSearch } from "../search-text.ts";
 import { sumBy } from "../sum.ts";
 import {
+  type Caveat,
   type Obstacle,
   type Overruling,
   type PrintTerms,
@@ -27,6 +28,8 @@ export interface Members {
   readonly groups: readonly string[];
   readonly people: readonly { readonly id: UserId }[];
   readonly outcome: Outcome;
+  /** Those that concern at least one of them. */
+  readonly caveats?: readonly Caveat[];
   /** Set if none of them can print, however long they wait. `unpaid`: they prepay, and have not yet. */
   readonly obstacle?: Obstacle | "unpaid";
   /** Set if a changed quota applies to them only from this day. */

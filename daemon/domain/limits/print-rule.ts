@@ -212,14 +212,19 @@ function applyAction(before: RuleOutcome, action: RuleAction, printer: PrinterNa
   }
 }
 
+export const matchesUnits = (
+  when: RuleCondition,
+  groups: readonly string[],
+  department: string | undefined,
+): boolean => (!when.groups || sharesName(when.groups, groups)) && accepts(when.departments, department);
+
 function matchesCondition(
   when: RuleCondition,
   job: RuledJob,
   time: LocalTime,
   priced: (ticket: Ticket) => Quote,
 ): boolean {
-  if (when.groups && !sharesName(when.groups, job.groups)) return false;
-  if (!accepts(when.departments, job.department) || !accepts(when.logins, job.login)) return false;
+  if (!matchesUnits(when, job.groups, job.department) || !accepts(when.logins, job.login)) return false;
   if (!accepts(when.queues, job.queue) || !accepts(when.printers, job.printer)) return false;
   if (when.format !== undefined && !accepts([when.format], job.format)) return false;
   if (!accepts(when.sources, job.source)) return false;

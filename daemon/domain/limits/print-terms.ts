@@ -8,6 +8,13 @@ import type { BeyondQuota, Quota, QuotaOwner } from "./quota.ts";
 export const obstacles = ["right", "rule", "quota", "budget", "credit"] as const;
 export type Obstacle = (typeof obstacles)[number];
 
+/**
+ * What sample jobs cannot show: opening `hours`, and rules on the document or the time, which `limit` printing or change
+ * its `price` or payer.
+ */
+export const caveats = ["hours", "limit", "price"] as const;
+export type Caveat = (typeof caveats)[number];
+
 /** `department` is the budget of the person's own department, and `budget` any other. */
 export const payerKinds = ["free", "offered", "credit", "establishment", "department", "budget"] as const;
 

@@ -37,12 +37,19 @@ export function defaultLastDay(now: number, zone: string, calendar: PlaceCalenda
   return reopensIn > daysBetween(today, to) ? periodOn("year", addDays(to, 1), calendar).to : to;
 }
 
-export const adjustmentPurposes = ["card-sale", "pay-out"] as const;
+export const adjustmentPurposes = [
+  "card-sale",
+  "pay-out",
+  "write-off",
+  "held-payment",
+  "allocation",
+] as const;
 export type AdjustmentPurpose = (typeof adjustmentPurposes)[number];
 
 /** Says what a row is for if it is booked as an adjustment, but corrects nothing. */
 export function purposeOf(row: MoneyRow): AdjustmentPurpose | undefined {
   // A dispenser books a card's price under a command id of its own.
   if (row.kind === "adjustment" && row.by.kind === "box" && row.id.startsWith("card.")) return "card-sale";
-  return movementOfRow(row)?.endsWith("pay-out") ? "pay-out" : undefined;
+  const movement = movementOfRow(row);
+  return adjustmentPurposes.find((purpose) => movement?.endsWith(purpose));
 }

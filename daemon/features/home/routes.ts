@@ -23,6 +23,8 @@ const task = z
       people: z.int(),
       units: z.array(z.string()),
       moreUnits: z.int(),
+      /** Set if a rule gives some of their documents another price or payer. */
+      hasExceptions: z.literal(true).exactOptional(),
     }),
     z.object({
       kind: z.literal("refund"),

@@ -45,21 +45,28 @@ export function buildMeView(context: PeopleContext, user: User): MeView {
 function describePayer(
   { accounting }: Core,
   { id: user }: User,
-): Pick<MeView, "payer" | "offered" | "isFree"> {
-  const { black, color, purse = "credit", activity } = accounting.query({ name: "next-pages", user }) ?? {};
+): Pick<MeView, "payer" | "offered" | "isFree" | "caveats"> {
+  const {
+    black,
+    color,
+    purse = "credit",
+    activity,
+    caveats = [],
+  } = accounting.query({ name: "next-pages", user }) ?? {};
   const isFree = (black?.pays === "free" && (color ?? black).pays === "free") || undefined;
   const payer = purse === "credit" ? undefined : accounting.query({ name: "purse", user, purse });
   const lines = accounting
     .query({ name: "quota-lines", owner: { kind: "user", name: user }, ...defined({ activity }) })
     .filter(({ beyond }) => beyond !== undefined);
-  if (lines.length === 0 || (payer && black?.wayOut?.pays !== "offered")) return defined({ payer, isFree });
+  if (lines.length === 0 || (payer && black?.wayOut?.pays !== "offered"))
+    return { caveats, ...defined({ payer, isFree }) };
   const left: NonNullable<MeView["offered"]>["left"] = {};
   // Offered pages that are set aside for a box are still the user's.
   for (const { unit, limit, used } of lines)
     left[unit] = Math.min(left[unit] ?? limit, Math.max(0, limit - used));
   const page = lines.every(({ unit }) => unit === "color") ? color : (black?.wayOut ?? black);
   const beyond = page?.beyond ?? (page?.pays === "credit" ? "credit" : "refuse");
-  return { offered: { left, beyond }, ...defined({ payer, isFree }) };
+  return { offered: { left, beyond }, caveats, ...defined({ payer, isFree }) };
 }
 
 export const toPriceFields = (

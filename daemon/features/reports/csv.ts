@@ -36,10 +36,10 @@ export const formatCsvRows = (
 ): Uint8Array =>
   Buffer.from(
     rows
-      .map(({ name, values, texts = [] }) =>
+      .map(({ name, csvName = name, values, texts = [] }) =>
         joinCsvCells(
           [
-            escapeCsvCell(name),
+            escapeCsvCell(csvName),
             ...values.map((value, i) => formatNumber(value, columns[i + 1], language)),
             ...texts.map((text) => escapeCsvCell(text)),
           ],

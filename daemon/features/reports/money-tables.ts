@@ -5,7 +5,7 @@ import { noSums, type ReportResult, type ReportSums } from "../../domain/reports
 import { sumBy, totalAmount } from "../../domain/sum.ts";
 import { movementLabelOf } from "../../words/movement-label.ts";
 import { type Language, say } from "../../words/say.ts";
-import type { ReportTable, TableParts } from "./table.ts";
+import type { ReportTable, ReportTableRow, TableParts } from "./table.ts";
 import { suspenseAccount } from "../../domain/ids.ts";
 
 /** The titles of the tills of payment devices, by the names that the box gave them. */
@@ -28,6 +28,7 @@ export function transactionsTable(
   late: ReportSums = noSums,
 ): ReportTable {
   const hasBudgets = [...lines, late].some(({ budgets }) => budgets !== 0);
+  const mayHaveCardSales = deviceTills?.size && lines.some(({ key }) => key === "adjustment adjustments");
   const valuesOf = (...sums: readonly ReportSums[]): number[] =>
     (["jobs", "charged", ...(hasBudgets ? ["budgets" as const] : [])] as const).map((field) =>
       sumBy(sums, (each) => each[field]),
@@ -39,7 +40,7 @@ export function transactionsTable(
     upTo,
     by: "transaction",
     bars: [],
-    notes: missing,
+    notes: [...missing, ...(mayHaveCardSales ? [say(language, "report.note.card-sales")] : [])],
     columns: [
       { head: say(language, "report.column.transaction"), kind: "text" },
       { head: say(language, "report.column.number"), kind: "count" },
@@ -49,7 +50,7 @@ export function transactionsTable(
     rows: [
       ...lines.map((line) => ({
         key: line.key,
-        name: lineName(language, line.key, deviceTills),
+        ...nameLine(language, line.key, deviceTills),
         values: valuesOf(line),
       })),
       ...(late.jobs > 0 ? [{ key: "", name: say(language, "report.late"), values: valuesOf(late) }] : []),
@@ -66,17 +67,31 @@ export function transactionsTable(
  * Returns the display name of a line in the transactions report. `key` is the kind of transaction followed by
  * its contra account (the account that the money came from or went to), such as `top-up till.hall`.
  */
-function lineName(language: Language, key: string, deviceTills?: DeviceTills): string {
-  if (key === suspenseAccount) return say(language, "report.suspense");
+function nameLine(
+  language: Language,
+  key: string,
+  deviceTills?: DeviceTills,
+): Pick<ReportTableRow, "name" | "csvName"> {
+  if (key === suspenseAccount) return { name: say(language, "report.suspense") };
   const [kind = "", contraAccount = ""] = key.split(" ");
   const name = say(language, `money.${kind}` as "money.charge");
   const movement = findMovement(kind, contraAccount);
   const account = movement && movements[movement].account;
-  if (account === undefined || account === "revenue" || account === "adjustments") return name;
+  if (!movement || !account || account === "revenue" || account === "adjustments") return { name };
   const [, till = ""] = contraAccount.split(".");
   const device = deviceTills?.get(till);
-  const act = movement === "till-pay-out" && device ? say(language, "report.change-given") : name;
-  return `${act} (${device ?? say(language, `report.account.${account}`, { till })})`;
+  const place = `(${device ?? say(language, `report.account.${account}`, { till })})`;
+  const byKind = `${name} ${place}`;
+  if (kind !== "adjustment") return { name: byKind };
+  if (device) return { name: `${say(language, "report.change-given")} ${place}` };
+  // The ledger books these as adjustments, although they correct nothing.
+  return {
+    name:
+      account === "till"
+        ? `${say(language, "money.pay-out")} ${place}`
+        : say(language, `audit.movement.${movement}`),
+    csvName: byKind,
+  };
 }
 
 export interface StatementLine {

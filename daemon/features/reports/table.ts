@@ -58,7 +58,7 @@ export interface ReportTable {
 export type Sheet = Pick<ReportTable, "columns" | "notes"> & { readonly total?: SheetRow };
 
 /** A row of such a file: its name, its numbers, then any further texts. */
-export type SheetRow = Pick<ReportTableRow, "name" | "values" | "texts">;
+export type SheetRow = Pick<ReportTableRow, "name" | "csvName" | "values" | "texts">;
 
 export interface ReportTableColumn {
   readonly head: string;
@@ -80,6 +80,8 @@ export interface ReportTableRow {
   /** Set on a row that sums up the remainder, whose jobs cannot be listed. */
   readonly isRest?: true;
   readonly name: string;
+  /** The name in CSV files, if it differs. They have no `key`, so programs find a row by a name that must not change. */
+  readonly csvName?: string;
   /** The row's values. `null` is an empty cell. */
   readonly values: readonly (number | null)[];
   /** The cells of the text columns that follow the values. */

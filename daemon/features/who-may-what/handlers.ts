@@ -178,11 +178,16 @@ export const handlers: Handlers<typeof routes, LimitsContext> = {
       const printer = query.printer && core.accounting.query({ name: "printer", printer: query.printer });
       const verdict = (name: PrinterFunction) => judgeRight(rights, groups, name, printer);
       const all = core.accounting.query({ name: "printers" });
-      const { black, color } = core.accounting.query({ name: "next-pages", user: member.id }) ?? {};
+      const {
+        black,
+        color,
+        caveats = [],
+      } = core.accounting.query({ name: "next-pages", user: member.id }) ?? {};
       return {
         rights: printerFunctions.map((name) => ({ function: name, ...verdict(name) })),
         printers: { all: all.length, ...core.accounting.query({ name: "open-printers", user: member.id }) },
         nextPages: defined({ black, color }),
+        caveats,
       };
     }),
 

@@ -182,6 +182,7 @@ function toCardView(core: Core, card: GroupCard, namesMembers: boolean): Overvie
     ...(card.obstacle === "unpaid" ? { isUnpaid: true } : defined({ obstacle: card.obstacle })),
     terms: card.terms,
     inherits: [...card.inherits],
+    caveats: card.inheritsCaveats ? [] : [...card.caveats],
     exceptions: card.exceptions.map(({ members, ...exception }) => ({ ...exception, ...count(members) })),
     losses: card.losses.map(({ about, by, isPartial = false, members, function: right, price, winner }) => ({
       about,

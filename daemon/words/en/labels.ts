@@ -34,6 +34,9 @@ export const labels = {
   "money.refund": "refund",
   "money.top-up": "credit added",
   "money.adjustment": "correction",
+  "money.write-off": "debt written off",
+  "money.held-payment": "waiting payment credited",
+  "money.allocation": "allocation",
   "money.audit": "change",
   "money.attempt": "not printed",
 

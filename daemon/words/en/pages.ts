@@ -100,6 +100,9 @@ export const pages = {
   "portal.price.black": "{price} a page in black",
   "portal.price.color": "{price} in colour",
   "portal.price.sheet": "plus {price} a sheet",
+  "caveat.hours": "Opening hours apply.",
+  "caveat.limit": "Rules limit printing for some documents or at some times.",
+  "caveat.price": "The price or payer may vary by document or time.",
   "portal.addresses": "Addresses for everybody",
   "portal.addresses.hint": "For a shared computer.",
 

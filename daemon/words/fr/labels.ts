@@ -36,6 +36,9 @@ export const labels: Translation<typeof english> = {
   "money.refund": "remboursement",
   "money.top-up": "ajout de crédit",
   "money.adjustment": "correction",
+  "money.write-off": "dette annulée",
+  "money.held-payment": "paiement en attente crédité",
+  "money.allocation": "allocation",
   "money.audit": "modification",
   "money.attempt": "non imprimé",
 

@@ -102,6 +102,9 @@ export const pages: Translation<typeof english> = {
   "portal.price.black": "{price} la page en noir et blanc",
   "portal.price.color": "{price} en couleur",
   "portal.price.sheet": "{price} de plus par feuille",
+  "caveat.hours": "Des horaires d'ouverture s'appliquent.",
+  "caveat.limit": "Des règles limitent l'impression selon le document ou l'heure.",
+  "caveat.price": "Le prix ou le payeur peut changer selon le document ou l'heure.",
   "portal.addresses": "Adresses pour tous",
   "portal.addresses.hint": "Pour un ordinateur partagé.",
 

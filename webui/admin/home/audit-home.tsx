@@ -1,6 +1,4 @@
-// The auditor's part of the home page: the state of the months, the latest changes, and who failed to get in.
-import { Text } from "@mantine/core";
-import { formatMonth } from "../../../daemon/words/format.ts";
+// The auditor's part of the home page: the latest changes, and who failed to get in.
 import { useApi } from "../../shared/queries.ts";
 import { Hint, Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -11,19 +9,8 @@ import { rarely } from "./queries.ts";
 const limit = 4;
 
 export function AuditHome() {
-  const { say, language } = useWords();
-  const { data } = useApi("GET /api/v1/budget-statements", rarely);
   return (
     <>
-      {data && (
-        <Text>
-          {data.month
-            ? say("home.months.closed", { month: formatMonth(language, data.month) })
-            : say("statement.none")}{" "}
-          {data.closable && say("home.months.closable", { month: formatMonth(language, data.closable) })}{" "}
-          <SectionLink href="/admin/closed-months">{say("admin.page.budget-statements")}</SectionLink>
-        </Text>
-      )}
       <LatestEntries list="changes" />
       <LatestEntries list="sign-ins" outcome="failed" />
     </>

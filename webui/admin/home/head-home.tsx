@@ -1,12 +1,11 @@
 // The home page of a director or a department's head: will the budgets last, and what has the year cost?
-import { useApi } from "../../shared/queries.ts";
 import { Pending } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Verdict } from "../parts/marks.tsx";
 import { SectionLink } from "../parts/section.tsx";
 import { Trend } from "../reports/trend.tsx";
 import { BudgetTable, useBudgets } from "../who-may-what/budgets-page.tsx";
-import { rarely } from "./queries.ts";
+import { useYearCosts } from "./queries.ts";
 
 const tones = { empty: "needs", "runs-out": "waiting", lasts: "ready", open: "ready" } as const;
 
@@ -39,11 +38,7 @@ export function BudgetVerdict() {
 export function HeadHome() {
   const { say } = useWords();
   const { budgets, within } = useBudgets().data ?? {};
-  const { data, error } = useApi("GET /api/v1/reports/{report}", {
-    params: { report: "costs" },
-    query: { limit: 1 },
-    ...rarely,
-  });
+  const { data, error } = useYearCosts();
   if (!budgets || within?.length === 0) return null;
   return (
     <>

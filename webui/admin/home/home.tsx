@@ -19,6 +19,7 @@ const BudgetVerdict = lazySection(() => import("./head-home.tsx").then((file) =>
 const HeadHome = lazySection(() => import("./head-home.tsx").then((file) => file.HeadHome));
 const Verification = lazySection(() => import("../credit/ledger.tsx").then((file) => file.Verification), 32);
 const AuditHome = lazySection(() => import("./audit-home.tsx").then((file) => file.AuditHome));
+const MonthTable = lazySection(() => import("./month-table.tsx").then((file) => file.MonthTable));
 const HomeDesk = lazySection(() => import("../tills/desk.tsx").then((file) => file.HomeDesk));
 
 export function HomePage() {
@@ -56,7 +57,14 @@ export function HomePage() {
             {isCashier ? <HomeDesk /> : <Inbox isQuiet={isHead || isAuditor} />}
             {isAuditor && <AuditHome />}
           </Stack>
-          {isCashier ? <Inbox /> : may("reports.see") && !isHead && <MonthCost />}
+          {isCashier || isAuditor ? (
+            <Stack>
+              {isCashier && <Inbox />}
+              {isAuditor && <MonthTable />}
+            </Stack>
+          ) : (
+            may("reports.see") && !isHead && <MonthCost />
+          )}
         </div>
         {isHead && <HeadHome />}
         {may("printers.see") && <PrinterTiles />}

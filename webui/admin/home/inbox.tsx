@@ -111,7 +111,7 @@ function PrinterLine({ task: { printer, title, alert, waiting } }: TaskOf<"print
   );
 }
 
-function BlockedLine({ task: { obstacle, people, units, moreUnits } }: TaskOf<"blocked">) {
+function BlockedLine({ task: { obstacle, people, units, moreUnits, hasExceptions } }: TaskOf<"blocked">) {
   const { say, language } = useWords();
   const names = [...units, ...(moreUnits > 0 ? [say("home.blocked.others", { n: moreUnits })] : [])];
   return (
@@ -119,7 +119,11 @@ function BlockedLine({ task: { obstacle, people, units, moreUnits } }: TaskOf<"b
       tone="needs"
       icon={IconBan}
       what={say("home.blocked", { n: people })}
-      why={[new Intl.ListFormat(language).format(names), say(`home.blocked.${obstacle}`)]}
+      why={[
+        new Intl.ListFormat(language).format(names),
+        say(`home.blocked.${obstacle}`),
+        hasExceptions && say("home.blocked.except"),
+      ]}
     >
       <TaskLink
         href={obstacle === "budget" || obstacle === "rule" ? `/admin/${obstacle}s` : "/admin/who-may-what"}

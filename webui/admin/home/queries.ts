@@ -43,3 +43,6 @@ export const printerStatesQuery = apiQuery("GET /api/v1/printer-states", { refet
 
 /** For what is too costly to read again after every print. */
 export const rarely = { meta: { isCostly: () => true }, refetchInterval: slowPollMs };
+
+export const useYearCosts = () =>
+  useApi("GET /api/v1/reports/{report}", { params: { report: "costs" }, query: { limit: 1 }, ...rarely });

@@ -15,7 +15,7 @@ export const useRights = (login: string) =>
 /** Says in one sentence where a user's rights let them print, and whether in colour. */
 export function RightsSentence({ user: { login, name } }: { readonly user: UserView }) {
   const { say } = useWords();
-  const printers = useRights(login)?.printers;
+  const { printers, caveats = [] } = useRights(login) ?? {};
   if (!printers) return "…";
   const { all, print, color } = printers;
   const where = print === all ? say("person.may.all", { n: all }) : say("person.may.some", { n: print, all });
@@ -32,6 +32,7 @@ export function RightsSentence({ user: { login, name } }: { readonly user: UserV
   return (
     <>
       {say(`person.may.${what}`, { name, where, color })}{" "}
+      {print > 0 && caveats.map((each) => `${say(`caveat.${each}`)} `)}
       <PageLink href="?tab=limits" size="sm">
         {say("person.may.why")}
       </PageLink>

@@ -1,5 +1,6 @@
 // API routes for a user's own account: profile, credentials, signed-in browsers and available printers.
 import { z } from "zod";
+import { caveats } from "../../../domain/limits/print-terms.ts";
 import { ownFields } from "../../../domain/people/person-fields.ts";
 import { defineRoutes, usualSafeguards } from "../../../http/route.ts";
 import { digits, done, moneyOut, newPassword, purseStanding, time } from "../../../http/schemas/shapes.ts";
@@ -53,6 +54,8 @@ export const meView = z
     payer: purseStanding.exactOptional(),
     /** Set if a page costs nothing, at any printer. */
     isFree: z.literal(true).exactOptional(),
+    /** Opening hours, and rules on the document or the time, that can make exceptions. */
+    caveats: z.array(z.enum(caveats)),
     /**
      * What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota,
      * and while `payer` can pay.

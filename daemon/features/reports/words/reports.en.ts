@@ -188,6 +188,7 @@ export const reports = {
     "A tree makes {sheets} sheets ({source}). A sheet takes {energy} Wh ({ofEnergy}) and {carbon} g of CO₂ ({ofCarbon}).",
   "report.account.cash": "without a till",
   "report.change-given": "change given",
+  "report.note.card-sales": "Cards sold by a dispenser are counted among the corrections.",
   "report.account.till": "till {till}",
   "report.account.online": "online",
   "report.account.vouchers": "vouchers",

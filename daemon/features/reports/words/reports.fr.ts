@@ -195,6 +195,7 @@ export const reports: Translation<typeof english> = {
     "Un arbre donne {sheets} feuilles ({source}). Une feuille demande {energy} Wh ({ofEnergy}) et {carbon} g de CO₂ ({ofCarbon}).",
   "report.account.cash": "sans caisse",
   "report.change-given": "monnaie rendue",
+  "report.note.card-sales": "Les cartes vendues par un distributeur comptent parmi les corrections.",
   "report.account.till": "caisse {till}",
   "report.account.online": "en ligne",
   "report.account.vouchers": "bons",

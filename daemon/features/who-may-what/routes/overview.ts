@@ -1,7 +1,13 @@
 // The overview of who may do what: for each group its settings, and what they come to for its people.
 import { z } from "zod";
 import { printerFunctions } from "../../../domain/limits/access-right.ts";
-import { obstacles, settingSubjects, termTopics, winnerKinds } from "../../../domain/limits/print-terms.ts";
+import {
+  caveats,
+  obstacles,
+  settingSubjects,
+  termTopics,
+  winnerKinds,
+} from "../../../domain/limits/print-terms.ts";
 import { budgetKinds } from "../../../domain/limits/purse.ts";
 import { defineRoutes } from "../../../http/route.ts";
 import { count, moneyOut, purse, queryBoolean, sharedMark, version } from "../../../http/schemas/shapes.ts";
@@ -83,6 +89,8 @@ const card = z.object({
   inherits: z.array(z.enum(termTopics)),
   /** Its people for whom `terms` do not hold. */
   exceptions: z.array(exception),
+  /** Opening hours, and rules on the document or the time, that can make exceptions. Empty if its parent's card has them. */
+  caveats: z.array(z.enum(caveats)),
   /** Its settings that have no effect for some or all of its people. */
   losses: z.array(loss),
 });

@@ -1,6 +1,7 @@
 // Access rights: what the people of a group may do at printers.
 import { z } from "zod";
 import { maxPrintersPerRightChange, printerFunctions } from "../../../domain/limits/access-right.ts";
+import { caveats } from "../../../domain/limits/print-terms.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
 import { printerName, text, typedLogin } from "../../../http/schemas/shapes.ts";
 import { nextPage } from "./print-terms.ts";
@@ -84,6 +85,8 @@ export const rightRoutes = defineRoutes("people", {
       printers: z.object({ all: z.int(), print: z.int(), color: z.int() }),
       /** Who pays for their next page. A page is absent if rights or rules allow it nowhere. */
       nextPages: z.object({ black: nextPage.exactOptional(), color: nextPage.exactOptional() }),
+      /** Opening hours, and rules on the document or the time, that can make exceptions. */
+      caveats: z.array(z.enum(caveats)),
     }),
   },
   "PUT /api/v1/rights/{group}": {

@@ -1,13 +1,14 @@
 // Queries for whether people can print now, and how many pages they have left.
 import type { UserId } from "../../../domain/ids.ts";
 import type { LongWork } from "../../../domain/long-work.ts";
+import { createCaveatFinder } from "../../print-caveats.ts";
 import { PrintObstacles, type Standing } from "../../print-obstacles.ts";
 import type { QueryTable } from "../query-table.ts";
 import type { PeopleSearch } from "../../people-index.ts";
 import { readWholeNesting } from "../../units.ts";
 import type { Reach } from "../../../domain/access/role-permissions.ts";
 import { defined } from "../../../domain/defined.ts";
-import type { NextPage } from "../../../domain/limits/print-terms.ts";
+import type { Caveat, NextPage } from "../../../domain/limits/print-terms.ts";
 import type { Purse } from "../../../domain/limits/purse.ts";
 import { keys } from "../../keys.ts";
 import type { StateReader } from "../../reader.ts";
@@ -21,6 +22,7 @@ interface NextPages {
   readonly color?: NextPage;
   readonly purse: Purse;
   readonly activity?: string;
+  readonly caveats: Caveat[];
 }
 
 export interface StandingQueries {
@@ -52,7 +54,13 @@ export const standingQueries: QueryTable<StandingQueries> = {
       const samples = sample(state, user);
       if (!samples) return undefined;
       const [black, color] = [samples.describeNextPage("black"), samples.describeNextPage("color")];
-      return { purse: samples.choice.purse, ...defined({ black, color, activity: samples.activity }) };
+      const { groups, user: person } = samples;
+      const caveats = createCaveatFinder(state)({ groups, department: person.department, members: [person] });
+      return {
+        purse: samples.choice.purse,
+        caveats,
+        ...defined({ black, color, activity: samples.activity }),
+      };
     },
     scope: ifUserInScope(undefined),
   },

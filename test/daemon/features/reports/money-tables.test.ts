@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { movements } from "../../../../daemon/domain/money/movement.ts";
 import { noSums } from "../../../../daemon/domain/reports/report.ts";
+import { reportToCsv } from "../../../../daemon/features/reports/csv.ts";
 import { transactionsTable } from "../../../../daemon/features/reports/money-tables.ts";
 
 test("each source of credit has its own label in reports, in both languages", () => {
@@ -18,14 +19,20 @@ test("each source of credit has its own label in reports, in both languages", ()
       currency: "EUR",
       period: { from: "2026-01-01", to: "2026-01-31" },
     } as const;
-    const { rows } = transactionsTable(parts, {
+    const table = transactionsTable(parts, {
       lines,
       total: { ...noSums, jobs: 8, charged: 800 },
       unknown: noSums,
       upTo: 1,
     });
-    const names = rows.map(({ name }) => name);
+    const names = table.rows.map(({ name }) => name);
     assert.equal(new Set(names).size, ways.length, names.join(", "));
     for (const name of names) assert.doesNotMatch(name, /till\.|payouts|adjustment/);
+    assert.deepEqual(
+      names.filter((name) => name.includes("correction")),
+      ["correction"],
+    );
+    // Programs find a line of the CSV file by the name that it was released with.
+    assert.match(reportToCsv(table, language), /correction \((dotations|free credit)\)/);
   }
 });

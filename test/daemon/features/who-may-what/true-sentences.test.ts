@@ -44,6 +44,10 @@ const budget = (owner: string, unlimited = true): Step => [
 const classOfD: Step = ["PUT /groups/G", { department: "D" }];
 const insideP: Step = ["PUT /groups/G", { parents: ["P"] }];
 const till: Step = ["PUT /tills/desk", {}];
+const closedExceptTo = (...whenClosed: string[]): Step => [
+  "PUT /establishment",
+  { hours: [{ days: [1], from: "08:00", to: "18:00" }], whenClosed },
+];
 const free = { do: "price", permille: 0 };
 const printTwo: Step = ({ box }) => assert.ok(!isRefusal(printAs(box.world, "eve" as UserId, { black: 2 })));
 
@@ -183,6 +187,35 @@ const cases: Readonly<Record<string, readonly [readonly Step[], ...RegExp[]]>> =
     ...["right", "quota", "payer", "price"].map((about) => new RegExp(`${about} for 1: “P” wins`)),
     /prints at the establishment's expense/,
   ],
+  "a rule on titles that names another of a member's groups is announced on all pages": [
+    [person("eve", { groups: ["G", "H"] }), rule({ groups: ["h"], title: "*exam*" }, { do: "refuse" })],
+    /caveats: limit; limit; limit$/m,
+  ],
+  "a rule on long documents that names one person is announced on all pages": [
+    [eve, rule({ logins: ["eve"], pagesOver: 10 }, { do: "black" })],
+    /caveats: limit; limit; limit$/m,
+  ],
+  "the home page says that a rule may let people without credit print": [
+    [poorEve, rule({ format: "image/jpeg" }, free)],
+    /caveats: price; price; price$/m,
+    /excepted: true/,
+  ],
+  "a rule for other people is not announced": [
+    [eveInD, rule({ departments: ["D"], groups: ["H"], title: "*exam*" }, free)],
+    /caveats: ; ; $/m,
+  ],
+  "a rule that the sentences already follow is not announced": [
+    [eve, rule({ groups: ["G"], color: true }, { do: "refuse" })],
+    /caveats: ; ; $/m,
+  ],
+  "opening hours are announced to people who may not print outside them": [
+    [eve, closedExceptTo()],
+    /caveats: hours; hours; hours$/m,
+  ],
+  "opening hours are not announced to people who may print outside them": [
+    [eve, closedExceptTo("G")],
+    /caveats: ; ; $/m,
+  ],
   "people who prepay and have no credit raise no alarm": [
     [till, payer("G", "credit"), poorEve],
     /warning: unpaid/,
@@ -199,10 +232,10 @@ async function readPages(it: ServedBox): Promise<string[]> {
   const read = async <T>(route: string, caller = it.socket): Promise<T> => (await must(caller, route)) as T;
   const [card] = (await read<Answer<"GET /api/v1/limits/overview">>("GET /limits/overview?limit=0&include=G"))
     .cards;
-  const { nextPages, printers } =
+  const { nextPages, printers, caveats } =
     await read<Answer<"GET /api/v1/users/{login}/rights">>("GET /users/eve/rights");
   const { standing } = await read<UserView>("GET /users/eve");
-  const { offered, isFree } = await read<MeView>("GET /me", await signInBrowser(it, "eve"));
+  const { offered, isFree, caveats: own } = await read<MeView>("GET /me", await signInBrowser(it, "eve"));
   const { tasks } = await read<{ tasks: TaskView[] }>(
     "GET /inbox",
     await signInBrowser(it, "odile", ["administrator"]),
@@ -216,6 +249,8 @@ async function readPages(it: ServedBox): Promise<string[]> {
     ...card.exceptions.map(
       (each) => `except ${each.members?.map(({ name }) => name)}: ${describeException(words, each, 1)}`,
     ),
+    `caveats: ${card.caveats}; ${caveats}; ${own}`,
+    `excepted: ${tasks.some((task) => task.kind === "blocked" && task.hasExceptions)}`,
     `inherits: ${card.inherits}`,
     `rules: ${card.rules}`,
     `warning: ${card.obstacle ?? (card.isUnpaid ? "unpaid" : "none")} ${JSON.stringify(card.disagreements)}`,

@@ -67,6 +67,9 @@ export function GroupCard({ card: stored, call, hasNextSibling }: Props) {
             <ShareSentences card={card} />
             <RuleSentences card={card} open={(id) => setOpenRule({ id })} />
             <ParentsSentence card={card} />
+            {card.caveats.length > 0 && (
+              <p className={classes.quiet}>{card.caveats.map((each) => say(`caveat.${each}`)).join(" ")}</p>
+            )}
             {card.isUnpaid && <p className={classes.quiet}>{say("may.unpaid")}</p>}
           </div>
           <Allowed to="local.change">
