@@ -18,7 +18,7 @@ test("an administrator gives a role from Security, and opens a grant's account f
   await box.client.call("POST /api/v1/users", { body: { login: "yvonne", name: "Yvonne Roy" } });
   const { page, picture } = await openConsole(t, box, {}, "/admin/security");
   await page.getByRole("link", { name: say("fr", "find.act.role") }).click();
-  await page.getByRole("combobox", { name: say("fr", "find.who") }).fill("yvo");
+  await page.locator("[role=dialog] input:focus").fill("yvo");
   await page.getByRole("combobox", { name: say("fr", "find.who") }).press("Enter");
   await page.getByRole("checkbox", { name: say("fr", "roles.cashier") }).waitFor();
 

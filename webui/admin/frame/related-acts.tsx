@@ -81,6 +81,7 @@ export function RelatedActs({ tab }: { readonly tab: MenuTab }) {
         {asked && (
           <PersonSelect
             label={say("find.who")}
+            autoFocus
             chosen={undefined}
             choose={(login) => login && navigate(`${accountUrl(login)}?${asked.opens}`)}
           />

@@ -41,7 +41,8 @@ export function MonthTable() {
         {say("home.months.closed")}
       </PageLink>
     ) : (
-      say(soFar ? "home.months.current" : "home.months.open")
+      // A month before the first closed one can no longer be closed.
+      month > (books.month ?? "") && say(soFar ? "home.months.current" : "home.months.open")
     ),
     showSum(takings[n]),
     showSum(spent[n]),

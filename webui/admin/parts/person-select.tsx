@@ -10,11 +10,12 @@ const maxResults = 20;
 
 interface Props {
   readonly label: string;
+  readonly autoFocus?: true;
   readonly chosen: string | undefined;
   readonly choose: (login: string | undefined) => void;
 }
 
-export function PersonSelect({ label, chosen, choose }: Props) {
+export function PersonSelect({ label, chosen, choose, autoFocus }: Props) {
   const { say } = useWords();
   const [typed, setTyped] = useState("");
   const [isOpen, setOpen] = useState(false);
@@ -52,6 +53,8 @@ export function PersonSelect({ label, chosen, choose }: Props) {
       placeholder={say("admin.person.search")}
       value={chosen ?? null}
       onChange={(login) => choose(login ?? undefined)}
+      autoFocus={autoFocus}
+      data-autofocus={autoFocus}
       searchable
       searchValue={typed}
       onSearchChange={(text) => {
