@@ -5,8 +5,12 @@ import type { UserId } from "../domain/ids.ts";
 import { pricesAt } from "../domain/jobs/price.ts";
 import type { GroupFacts } from "../domain/limits/group-overview.ts";
 import { describeLikeness, type Members, type Outcome } from "../domain/limits/group-tally.ts";
+import type { PagePayer } from "../domain/limits/print-terms.ts";
+import { budgetOwnerOf, toBudgetName } from "../domain/limits/purse.ts";
 import { quotaAccount, spanAt, termsOf } from "../domain/limits/quota.ts";
 import { type LongWork, mapInSteps } from "../domain/long-work.ts";
+import type { Replacement } from "./alike-activities.ts";
+import { titleOfBudget } from "./budgets.ts";
 import { groupsOf } from "./groups.ts";
 import { keys } from "./keys.ts";
 import { listOverrulings } from "./overruled-settings.ts";
@@ -32,7 +36,10 @@ interface Kind extends Outcome {
 export function* readGroupFacts(state: StateReader, within: Reach): LongWork<GroupFacts> {
   yield* prepareRights(state);
   const site = new SampleSite(state, within);
-  const kinds = new PersonKinds(site, createSummarizer(site));
+  const kinds = new PersonKinds(site, createSummarizer(site), (kind, each) =>
+    nameActivity(state, kind, each),
+  );
+  const newcomers = new PersonKinds(site, (samples) => readOutcome(site, samples));
   const findCaveats = createCaveatFinder(state);
   const members: Members[] = [];
   for (const cohort of yield* kinds.listCohorts(within)) {
@@ -51,31 +58,55 @@ export function* readGroupFacts(state: StateReader, within: Reach): LongWork<Gro
     imagine: (groups, named = anyDepartment) => {
       const department = isWithinReach(within, { department: named }) ? named : anyDepartment;
       return {
-        outcome: kinds.imagine({ groups, department }),
+        outcome: newcomers.imagine({ groups, department }),
         caveats: findCaveats({ groups: groupsOf(state, { groups, department }), department, members: [] }),
       };
     },
   };
 }
 
+function readOutcome(site: SampleSite, samples: SamplePrints): Outcome {
+  const terms = samples.describeTerms();
+  return {
+    terms,
+    likeness: describeLikeness(terms),
+    purse: samples.choice.purse,
+    overrulings: listOverrulings(site, samples),
+  };
+}
+
 function createSummarizer(site: SampleSite): (samples: SamplePrints) => Kind {
   const prepays = createPrepayTest(site.state);
-  return (samples) => {
-    const { choice } = samples;
-    const terms = samples.describeTerms();
-    return {
-      terms,
-      likeness: describeLikeness(terms),
-      purse: choice.purse,
-      overrulings: listOverrulings(site, samples),
-      // A site that has no printer yet needs no warning on every card.
-      hindrance: site.hasPrinters ? samples.findHindrance() : undefined,
-      prepays: prepays(choice),
-      changed: samples
-        .listLimits()
-        .filter(({ isIdle, quota: { now, version = 1 } }) => !isIdle && !now && version > 1)
-        .map((limit) => ({ ...limit, ...spanAt(limit.quota, site.state.at) })),
-    };
+  return (samples) => ({
+    ...readOutcome(site, samples),
+    // A site that has no printer yet needs no warning on every card.
+    hindrance: site.hasPrinters ? samples.findHindrance() : undefined,
+    prepays: prepays(samples.choice),
+    changed: samples
+      .listLimits()
+      .filter(({ isIdle, quota: { now, version = 1 } }) => !isIdle && !now && version > 1)
+      .map((limit) => ({ ...limit, ...spanAt(limit.quota, site.state.at) })),
+  });
+}
+
+/** Names a real activity wherever the budget of its stand-in pays. */
+function nameActivity(state: StateReader, kind: Kind, { real, standIn }: Replacement): Kind {
+  const { payer } = kind.terms;
+  const isPurse = budgetOwnerOf(kind.purse)?.name === standIn;
+  if (!isPurse && payer.color?.title !== standIn) return kind;
+  const owner = { kind: "activity", name: real } as const;
+  const title = titleOfBudget(state, owner);
+  const rename = (each: PagePayer): PagePayer => (each.title === standIn ? { ...each, title } : each);
+  const color = payer.color && rename(payer.color);
+  const terms = { ...kind.terms, payer: { ...rename(payer), ...defined({ color }) } };
+  return {
+    ...kind,
+    terms,
+    likeness: describeLikeness(terms),
+    purse: isPurse ? toBudgetName(owner) : kind.purse,
+    overrulings: kind.overrulings.map((each) =>
+      each.winner === standIn ? { ...each, winner: title } : each,
+    ),
   };
 }
 

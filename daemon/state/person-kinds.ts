@@ -1,5 +1,6 @@
 // Sorts people into kinds that no setting tells apart, so that sample jobs are decided once for each kind. A new
-// check of a release that treats people differently must be added to `#describe`.
+// check of a release that treats people differently must be added to `#describe`, and one that treats activities
+// differently to `alike-activities.ts`.
 import type { Reach } from "../domain/access/role-permissions.ts";
 import { kindOf } from "../domain/boxes/establishment.ts";
 import { defined } from "../domain/defined.ts";
@@ -10,6 +11,7 @@ import { openAccount } from "../domain/money/account.ts";
 import { everyActivity, hasActivityChoice } from "../domain/people/organisational-unit.ts";
 import type { User } from "../domain/people/user.ts";
 import { foldForSearch } from "../domain/search-text.ts";
+import { createActivityReplacer, type Replacement } from "./alike-activities.ts";
 import { budgetOf } from "./budgets.ts";
 import { groupsOf, readNesting } from "./groups.ts";
 import { deriveFrom } from "./kept-records.ts";
@@ -47,18 +49,33 @@ const listsOfPeopleApart = [
 const nobody = { id: "sample" as UserId, login: "" };
 const toFoldedSet = (names: readonly string[]): ReadonlySet<string> => new Set(names.map(foldForSearch));
 
+/** Puts a real activity in the place of its stand-in, wherever a kind names that. */
+type Rename<Kind> = (kind: Kind, replacement: Replacement) => Kind;
+
+interface Decided<Kind> {
+  readonly kind: Kind;
+  /** The highest price of a black page. */
+  readonly price: number;
+}
+
 /** Keeps what `summarize` reads from the samples of each kind. Make a new one for each query. */
 export class PersonKinds<Kind extends object> {
   readonly #site: SampleSite;
   readonly #summarize: (samples: SamplePrints) => Kind;
-  readonly #kinds = new Map<string, Kind>();
+  readonly #rename: Rename<Kind>;
+  readonly #replaceActivity: ReturnType<typeof createActivityReplacer>;
+  readonly #kinds = new Map<string, Decided<Kind>>();
   readonly #byUnits = new Map<object, Kind>();
   readonly #apart: readonly ReadonlySet<string>[];
   /** The names that a rule or a price uses, and the groups with rights. */
   readonly #named: Readonly<Record<"groups" | "departments" | "logins", ReadonlySet<string>>>;
   readonly #hasSetting = new Map<string, boolean>();
 
-  constructor(site: SampleSite, summarize: (samples: SamplePrints) => Kind) {
+  constructor(
+    site: SampleSite,
+    summarize: (samples: SamplePrints) => Kind,
+    rename: Rename<Kind> = (kind) => kind,
+  ) {
     const { state, rules } = site;
     const listRuled = (list: "groups" | "departments" | "logins") =>
       rules.flatMap(({ when }) => when[list] ?? []);
@@ -67,6 +84,8 @@ export class PersonKinds<Kind extends object> {
     );
     this.#site = site;
     this.#summarize = summarize;
+    this.#rename = rename;
+    this.#replaceActivity = createActivityReplacer(site);
     this.#apart = listsOfPeopleApart.map((list) => list(state));
     this.#named = {
       groups: toFoldedSet([...listRuled("groups"), ...priced, ...listGroupsWithRights(state)]),
@@ -81,14 +100,22 @@ export class PersonKinds<Kind extends object> {
     const known = isApart ? undefined : this.#byUnits.get(belonging);
     const user = known ? undefined : this.#site.state.get(keys.user(id));
     if (!user) return known;
-    const kind = this.imagine(user, isApart ? user : nobody);
+    const kind = isApart ? this.#decide(user, user).kind : this.imagine(user);
     // Whether somebody is asked for an activity is not among their units.
     if (!isApart && !hasActivityChoice(user)) this.#byUnits.set(belonging, kind);
     return kind;
   }
 
   /** Returns the kind of somebody with these units, who has no credit, in a period in which nobody has printed. */
-  imagine(belonging: Belonging, { id, login }: Pick<User, "id" | "login"> = nobody): Kind {
+  imagine(belonging: Belonging): Kind {
+    const replacements = belonging.activities?.map(this.#replaceActivity) ?? [];
+    const activities = replacements.map(({ standIn }) => standIn);
+    const { kind, price } = this.#decide({ ...belonging, activities }, nobody);
+    if (replacements.some(({ maxPrice }) => price > maxPrice)) return this.#decide(belonging, nobody).kind;
+    return replacements.filter(({ real, standIn }) => real !== standIn).reduce(this.#rename, kind);
+  }
+
+  #decide(belonging: Belonging, { id, login }: Pick<User, "id" | "login">): Decided<Kind> {
     const description = `${id} ${this.#describe(belonging)}`;
     const known = this.#kinds.get(description);
     if (known) return known;
@@ -113,9 +140,10 @@ export class PersonKinds<Kind extends object> {
       if (key.startsWith("/q/usage/")) return { periods: {}, accounts: {} };
       return key.startsWith("/q/account/quota.") ? undefined : state.get(key);
     });
-    const kind = this.#summarize(new SamplePrints(this.#site, user, unused));
-    this.#kinds.set(description, kind);
-    return kind;
+    const samples = new SamplePrints(this.#site, user, unused);
+    const decided = { kind: this.#summarize(samples), price: samples.listBlackPrices().at(-1) ?? 0 };
+    this.#kinds.set(description, decided);
+    return decided;
   }
 
   /** Divides the active people that an operator may see. */

@@ -2,7 +2,6 @@
 // have the same room for a page share one decision.
 import { fundsOf } from "../domain/money/account.ts";
 import { defined } from "../domain/defined.ts";
-import { listPriceOf } from "../domain/limits/offered-pages.ts";
 import { testsQuota } from "../domain/limits/print-rule.ts";
 import type { Obstacle } from "../domain/limits/print-terms.ts";
 import type { LongWork } from "../domain/long-work.ts";
@@ -71,9 +70,7 @@ export class PrintObstacles {
     this.#needsFigures = this.#site.rules.some(({ when }) => testsQuota(when));
     const prepays = createPrepayTest(this.#site.state);
     this.#kinds = new PersonKinds(this.#site, (samples) => ({
-      prices: Array.from(samples.listAllowed("black"), ({ priced }) => listPriceOf(priced.quote)).sort(
-        (a, b) => a - b,
-      ),
+      prices: samples.listBlackPrices(),
       limits: samples.listLimits().map((limit) => ({
         ...limit,
         ...spanAt(limit.quota, state.at),

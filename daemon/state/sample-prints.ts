@@ -22,7 +22,7 @@ import type { StateReader } from "./reader.ts";
 import { Rehearsal } from "./release-explanation.ts";
 import type { ReleaseFindings } from "./release-steps.ts";
 import { type CountedLimit, quotaLimitsFor } from "./remaining-quota.ts";
-import type { PrinterDivision, SamplePrinter, SampleSite } from "./sample-site.ts";
+import type { SamplePrinter, SampleSite } from "./sample-site.ts";
 import { buildTrialJob } from "./trial-job.ts";
 
 type Ink = "black" | "color";
@@ -30,6 +30,8 @@ type Ink = "black" | "color";
 interface Sample extends ReleaseFindings {
   readonly at: SamplePrinter;
 }
+
+type AllowedSample = Sample & { readonly priced: PricedJob };
 
 /** Why a black page prints nowhere, whichever payer the person chooses. */
 export interface Hindrance {
@@ -60,11 +62,11 @@ export class SamplePrints {
   readonly groups: readonly string[];
   /** One printer of each set that the person's rights could tell apart, for any function. */
   readonly printers: readonly SamplePrinter[];
-  readonly #sets: PrinterDivision["sets"];
   readonly #standIns: readonly SamplePrinter[];
   readonly #site: SampleSite;
   readonly #state: StateReader;
-  readonly #decided = new Map<string, Sample>();
+  readonly #decided: Readonly<Record<Ink, Sample[]>> = { black: [], color: [] };
+  #limits: readonly (CountedLimit & { readonly isIdle: boolean })[] | undefined;
 
   /** `state` is the site's, or one in which the user is made up. */
   constructor(site: SampleSite, user: User, state: StateReader = site.state) {
@@ -72,31 +74,37 @@ export class SamplePrints {
     this.#state = state;
     this.user = user;
     this.groups = groupsOf(state, user);
-    const { sets, printers, standIns } = site.dividePrinters(this.groups);
-    this.#sets = sets;
+    const { printers, standIns } = site.dividePrinters(this.groups);
     this.printers = printers;
     this.#standIns = standIns;
   }
 
   /** Decides the page at one printer after the other, as far as the caller reads. */
   *decide(ink: Ink): Generator<Sample> {
-    for (const at of this.#standIns) {
-      const key = `${ink} ${at.likeness}`;
-      const sample = this.#decided.get(key) ?? this.#decideAt(at, ink);
-      this.#decided.set(key, sample);
-      yield { ...sample, at };
+    const decided = this.#decided[ink];
+    for (const [n, at] of this.#standIns.entries()) {
+      decided[n] ??= this.#decideAt(at, ink);
+      yield decided[n];
     }
   }
 
   /** The decisions in which rights and rules allow the page, in its own ink. */
-  listAllowed(ink: Ink): IteratorObject<Sample & { readonly priced: PricedJob }> {
-    return this.decide(ink).flatMap(({ priced, ...sample }) =>
-      priced && (ink === "black" || priced.quote.impressionsColor > 0) ? [{ ...sample, priced }] : [],
+  listAllowed(ink: Ink): IteratorObject<AllowedSample> {
+    return this.decide(ink).filter(
+      (sample): sample is AllowedSample =>
+        sample.priced !== undefined && (ink === "black" || sample.priced.quote.impressionsColor > 0),
+    );
+  }
+
+  /** Lists the prices of a black page at the printers that the person may use, lowest first. */
+  listBlackPrices(): number[] {
+    return Array.from(this.listAllowed("black"), ({ priced }) => listPriceOf(priced.quote)).sort(
+      (a, b) => a - b,
     );
   }
 
   countPrinters(ink: Ink): number {
-    return sumBy([...this.listAllowed(ink)], ({ at }) => (at.isSeen ? at.count : 0));
+    return sumBy([...this.listAllowed(ink)], ({ at }) => (at.isSeen ? at.all.length : 0));
   }
 
   /** The activity that the page is charged to. */
@@ -110,12 +118,13 @@ export class SamplePrints {
   }
 
   /** All limits of the person. One that offers pages is idle while a budget or the establishment pays. */
-  listLimits(): (CountedLimit & { readonly isIdle: boolean })[] {
+  listLimits(): readonly (CountedLimit & { readonly isIdle: boolean })[] {
     const isPaidFor = this.choice.purse !== "credit";
-    return quotaLimitsFor(this.#state, this.user, this.activity).map((limit) => ({
+    this.#limits ??= quotaLimitsFor(this.#state, this.user, this.activity).map((limit) => ({
       ...limit,
       isIdle: isPaidFor && limit.quota.offered !== undefined,
     }));
+    return this.#limits;
   }
 
   describeTerms(): PrintTerms {
@@ -148,13 +157,11 @@ export class SamplePrints {
   listPrices(): Map<string, ReturnType<typeof sidePrices>> {
     const [black, color] = [[...this.decide("black")], [...this.decide("color")]];
     const prices = new Map<string, ReturnType<typeof sidePrices>>();
-    for (const [n, set] of this.#sets.entries()) {
+    for (const [n, { printer, all }] of this.#standIns.entries()) {
       const read = (sample: Sample | undefined) =>
-        sidePrices(sample?.priced?.profile ?? pricesAtMachine(this.#state, this.user, set[0].printer));
+        sidePrices(sample?.priced?.profile ?? pricesAtMachine(this.#state, this.user, printer));
       const found = { ...read(black[n]), color: read(color[n]).color };
-      // A printer that stands for others comes before those of its set that have rights of their own.
-      for (const { all, printer, count } of set)
-        for (const name of count > 1 ? all.keys() : [printer.name]) prices.set(name, found);
+      for (const { name } of all) prices.set(name, found);
     }
     return prices;
   }
@@ -232,7 +239,7 @@ export class SamplePrints {
   }
 
   /** The decision at the most usual printer that charges for the page. So a page is free only if it is everywhere. */
-  #findUsual(ink: Ink): (Sample & { readonly priced: PricedJob }) | undefined {
+  #findUsual(ink: Ink): AllowedSample | undefined {
     const listReachable = () => this.listAllowed(ink).filter(({ at }) => at.isReachable);
     return listReachable().find(({ priced }) => !isFree(priced)) ?? listReachable().find(() => true);
   }

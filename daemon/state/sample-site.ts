@@ -4,14 +4,15 @@ import { maySeePrinter, type Reach } from "../domain/access/role-permissions.ts"
 import { defined } from "../domain/defined.ts";
 import type { PriceName, PrinterName, QueueName } from "../domain/ids.ts";
 import { judgeByRows, selectRightRows } from "../domain/limits/access-right.ts";
+import type { Budget } from "../domain/limits/budget.ts";
 import type { Rule } from "../domain/limits/print-rule.ts";
 import { budgetAccount } from "../domain/limits/purse.ts";
-import type { Account } from "../domain/money/account.ts";
+import { type Account, openAccount } from "../domain/money/account.ts";
 import { money, zero } from "../domain/money/money.ts";
+import { entryOf } from "../domain/people/group-nesting.ts";
 import { mayPrintColor } from "../domain/printers/printer-capabilities.ts";
 import type { Printer, Queue } from "../domain/printers/printing.ts";
 import { foldForSearch } from "../domain/search-text.ts";
-import { sumBy } from "../domain/sum.ts";
 import { listNamingRules } from "./alike-printers.ts";
 import { deriveFrom } from "./kept-records.ts";
 import { type Key, keys, type RecordOf } from "./keys.ts";
@@ -23,7 +24,7 @@ import { sortByUsualness } from "./trial-job.ts";
 
 /** Printers that only a right for a single printer can tell apart. */
 interface PrinterSet {
-  readonly all: ReadonlyMap<string, Printer>;
+  readonly all: readonly Printer[];
   readonly queue: Queue;
   /** False if no job can reach them through the box, while jobs can reach others. */
   readonly isReachable: boolean;
@@ -33,17 +34,16 @@ interface PrinterSet {
   readonly likeness: string;
 }
 
-/** A printer that stands for `count` printers of its set. */
+/** A printer that stands for `all`. */
 export interface SamplePrinter extends PrinterSet {
   readonly printer: Printer;
-  readonly count: number;
 }
 
 /** The printers as the same rows of the rights divide them. */
 export interface PrinterDivision {
-  readonly sets: readonly (readonly [SamplePrinter, ...SamplePrinter[]])[];
+  /** One printer for those of a set that have the same ticks in every row. */
   readonly printers: readonly SamplePrinter[];
-  /** One printer for each set. Samples are decided alike at those with the same `likeness`. */
+  /** One printer for all those at which a sample is decided alike. */
   readonly standIns: readonly SamplePrinter[];
 }
 
@@ -155,28 +155,26 @@ export class SampleSite {
   }
 
   #divideBy(rows: ReturnType<typeof selectRightRows>): PrinterDivision {
-    const named = new Set(rows.flatMap(([, row]) => Object.keys(row.printers ?? {})));
+    const cells = rows.flatMap(([, row]) => row.printers ?? []);
+    const describeTicks = ({ name }: Printer): string =>
+      JSON.stringify(cells.map((ofRow) => entryOf(ofRow, name)));
     const judge = ({ printer }: SamplePrinter): string =>
       (["print", "print-color", "free"] as const)
         .map((each) => judgeByRows(rows, each, printer))
         .map(({ allowed, never }) => (never ? "never" : allowed))
         .join();
-    const sets = this.#sets.flatMap((set) => {
-      const { all } = set;
-      const apart = [...named].flatMap((name) => all.get(name) ?? []);
-      const other = all.values().find(({ name }) => !named.has(name));
-      const printers = [
-        ...(other ? [{ ...set, printer: other, count: all.size - apart.length }] : []),
-        ...apart.map((printer) => ({ ...set, printer, count: 1 })),
-      ];
-      return [...Map.groupBy(printers, judge).values()] as [SamplePrinter, ...SamplePrinter[]][];
+    const printers = this.#sets.flatMap((set) => {
+      const alike = cells.length === 0 ? [set.all] : [...Map.groupBy(set.all, describeTicks).values()];
+      return alike
+        .sort((a, b) => b.length - a.length)
+        .map((all) => ({ ...set, all, printer: all[0] as Printer }));
     });
-    const standIns = sets.map((set) => ({
-      ...set[0],
-      count: sumBy(set, ({ count }) => count),
-      likeness: `${judge(set[0])} ${set[0].likeness}`,
+    const byVerdict = Map.groupBy(printers, (each) => `${judge(each)} ${each.likeness}`);
+    const standIns = Array.from(byVerdict.values(), (alike) => ({
+      ...(alike[0] as SamplePrinter),
+      all: alike.flatMap(({ all }) => all),
     }));
-    return { sets, printers: sets.flat(), standIns };
+    return { printers, standIns };
   }
 
   /** Puts a printer and its queue into the site, as a sample finds them. */
@@ -185,6 +183,18 @@ export class SampleSite {
     if (!this.#records.has(key)) this.#records.set(key, toPlainPrinter(printer));
     const queue: Queue = { ...noQueue, name, mode, printers: [printer.name], ...defined({ confidential }) };
     this.#records.set(keys.queue(name), queue);
+  }
+
+  /** Puts an activity with a budget that never runs out into the site. Returns its name, which nobody can type. */
+  makeUpActivity(number: number, { pays }: Pick<Budget, "pays">): string {
+    const owner = { kind: "activity", name: `\0${number} ${pays}` } as const;
+    const id = budgetAccount(owner);
+    this.#records
+      .set(keys.budget(id), { owner, ...defined({ pays }) })
+      .set(keys.account(id), openAccount(id, false))
+      .set(keys.unit(owner.kind, owner.name), owner)
+      .set(keys.quota(owner.kind, owner.name), undefined);
+    return owner.name;
   }
 
   #groupPrinters(printers: readonly Printer[], within: Reach): PrinterSet[] {
@@ -210,11 +220,11 @@ export class SampleSite {
     const sets = Map.groupBy(printers, (printer) => [describe(printer), printer.groups].join("\n"));
     const rankOf = ({ queue }: Pick<SamplePrinter, "queue">): number => Number(queue.mode === "tracked");
     return Array.from(sets.values(), (all) => ({
-      all: new Map<string, Printer>(all.map((printer) => [printer.name, printer])),
+      all,
       queue: queueOf(all[0] as Printer),
       isReachable: !isAnyServed || all.some(isServed),
       isSeen: all.some(isSeen),
       likeness: describe(all[0] as Printer),
-    })).sort((a, b) => rankOf(a) - rankOf(b) || b.all.size - a.all.size);
+    })).sort((a, b) => rankOf(a) - rankOf(b) || b.all.length - a.all.length);
   }
 }

@@ -96,7 +96,7 @@ export class Stage {
       }
       const repeat = async (state: "cold" | "warm"): Promise<Sample> => {
         const sample = await this.sample(each, state);
-        const isDoubtful = sample.hold > maxHoldMs && sample.hold < 4 * maxHoldMs;
+        const isDoubtful = sample.hold > maxHoldMs && sample.hold < 2 * maxHoldMs;
         return isDoubtful ? takeLesser(sample, await this.sample(each, state)) : sample;
       };
       const warm = await repeat("warm");

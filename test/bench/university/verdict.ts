@@ -2,7 +2,8 @@
 import { type Figure, figureAtMost } from "../figure.ts";
 import type { Sample } from "./probe.ts";
 
-export const maxHoldMs = 50;
+/** A person at a terminal does not notice a stall of this length. */
+export const maxHoldMs = 100;
 /** A line of an answer may cost this many times what it costs at a tenth of the size. */
 export const maxGrowth = 12;
 /** Growth is not judged for a case that costs less than this. */
@@ -73,7 +74,8 @@ export function summarizeResults(results: readonly Result[]): Figure[] {
   const misses = results.flatMap(({ earlierHold }) => earlierHold ?? []);
   const cutShort = measured.filter(({ cold }) => cold.isCutShort).length;
   const growth = Math.max(0, ...measured.map((result) => result.growth ?? 0));
-  const note = `at most; ${offenders} of ${results.length} cases exceed a bound or failed; ${cutShort} were cut short`;
+  const near = measured.filter((result) => findJudgedHold(result) > maxHoldMs / 2).length;
+  const note = `at most; ${offenders} of ${results.length} cases exceed a bound or failed; ${near} are above half of this one; ${cutShort} were cut short`;
   return [
     figureAtMost("university: the longest turn of any case", hold, "ms", maxHoldMs, note),
     figureAtMost(

@@ -11,7 +11,7 @@ import { keys } from "../../../../daemon/state/keys.ts";
 import { PersonKinds } from "../../../../daemon/state/person-kinds.ts";
 import { SampleSite } from "../../../../daemon/state/sample-site.ts";
 import { operator as by, createSchool } from "../school.ts";
-import { setPayer } from "./budget-fixtures.ts";
+import { allocate, setBudget, setPayer } from "./budget-fixtures.ts";
 import { addPerson, addPrinter, readCards, readWithPeople } from "./peopled-sites.ts";
 
 const group = (name: string, ...parents: string[]): Unit => ({ kind: "group", name, parents });
@@ -183,16 +183,43 @@ test("people whom no setting tells apart share one decision, and other work has 
   assert.deepEqual([finishAtOnce(kinds.listCohorts("everywhere")).length, decisions], [41, 3]);
 });
 
+test("activities share one decision while their budgets can pay for a page, and each card names its own", () => {
+  const world = createSchool(money(0));
+  for (const [name, amount] of Object.entries({ choir: 500, play: 90_000, trip: 499 })) {
+    const owner = { kind: "activity", name } as const;
+    world.must({ name: "set-unit", by, unit: { ...owner, title: `The ${name}` } });
+    setBudget(world, owner, { pays: true });
+    allocate(world, owner, amount);
+    addPerson(world, name, { groups: [name], activities: [name] }, 0);
+  }
+  const state = readWithPeople(world);
+  let decisions = 0;
+  const kinds = new PersonKinds(new SampleSite(state), () => ({ number: ++decisions }));
+  assert.deepEqual(
+    ["choir", "play", "trip"].map((name) => kinds.imagine({ activities: [name] }).number),
+    [1, 1, 2],
+  );
+  assert.deepEqual(
+    readCards(state)
+      .slice(0, -1)
+      .map(({ terms, purses, obstacle }) => [terms.payer.title, ...purses, obstacle]),
+    [
+      ["The choir", "activity:choir", undefined],
+      ["The play", "activity:play", undefined],
+      ["The trip", "activity:trip", "budget"],
+    ],
+  );
+});
+
 test("printers of different groups share one decision unless a right tells the groups apart", () => {
   const rights = { Club: { all: { print: true }, printerGroups: { Library: color("never").all } } };
   const world = createSchool(money(0));
   for (const name of ["Library", "Lab", "Office"]) addPrinter(world, name.toLowerCase(), { groups: [name] });
   world.apply(new Map([[keys.rights, rights]]));
   const site = new SampleSite(readWithPeople(world));
-  const countDecisions = (group: string): number => {
-    const grouped = site.dividePrinters([group]).standIns.filter(({ printer }) => printer.groups?.length);
-    return new Set(grouped.map(({ likeness }) => likeness)).size;
-  };
+  const countDecisions = (group: string): number =>
+    site.dividePrinters([group]).standIns.filter(({ all }) => all.some(({ groups }) => groups?.length))
+      .length;
   assert.deepEqual(["6e", "Club"].map(countDecisions), [1, 2]);
 });
 

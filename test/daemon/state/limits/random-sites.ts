@@ -147,7 +147,7 @@ export function createRandomSite(pick: Pick): RandomSite {
   }
   const drawUnits = () => ({
     groups: [...new Set([pick(...groups), pick(...groups)])].slice(pick(0, 1)),
-    activities: pick<string[]>([], [], [], ["play"], ["play", "trip"]),
+    activities: pick<string[]>([], [], [], ["play"], ["trip"], ["play", "trip"]),
     ...pick({}, { department: "arts" }, { department: "maths" }),
   });
   // People with the same units, or nearly, show whether one person's answer is wrongly given to another.
