@@ -9,7 +9,7 @@ import { restIdOf } from "../domain/jobs/job-parts.ts";
 import { countingOf } from "../domain/printers/printing.ts";
 import type { Job } from "../domain/jobs/job.ts";
 import { type Money, money } from "../domain/money/money.ts";
-import { withMonochrome } from "../domain/limits/print-rule.ts";
+import { testsQuota, withMonochrome } from "../domain/limits/print-rule.ts";
 import { budgetOwnerOf } from "../domain/limits/purse.ts";
 import { isRefusal, type Refusal } from "../domain/refusal.ts";
 import {
@@ -30,6 +30,7 @@ import { listOwnPurses } from "./purse-choice.ts";
 import type { StateReader } from "./reader.ts";
 import { listSteps, type ReleaseFindings } from "./release-steps.ts";
 import { quotaLimitsFor } from "./remaining-quota.ts";
+import { readRuleBook } from "./rule-books.ts";
 import { type Stamp, View } from "./transaction-view.ts";
 import { checkCutOffBound, nameCutOffLimit, toUsableAccount } from "./usable-accounts.ts";
 import { spendableBy } from "./plan-room.ts";
@@ -37,8 +38,11 @@ import { findLargest } from "../domain/bisection.ts";
 
 type PlannedRelease = Pick<ReleaseRequest, "job" | "printer" | "ticket" | "shown">;
 
-/** How much of an explanation is wanted. Each includes the one before. Ways out take up to twenty more decisions. */
-export type Depth = "verdict" | "ways" | "steps";
+/**
+ * How much of an explanation is wanted. Each includes the one before. Ways out take up to twenty more decisions, and
+ * one for each other payer. `first-ways` ends at the first payer who would do.
+ */
+export type Depth = "verdict" | "first-ways" | "ways" | "steps";
 
 /** A sentence names only a few of the places where credit is sold. */
 const maxNamedTills = 3;
@@ -220,14 +224,27 @@ export class Rehearsal {
     };
   }
 
-  #findWays(release: PlannedRelease, { print, priced, refusal }: ReleaseFindings): readonly WayOut[] {
+  /** Somebody with fifty budgets and a hundred refused jobs waits at a terminal while these are tried. */
+  *#findOtherPayers(release: PlannedRelease, user: User, found: ReleaseFindings): Generator<WayOut> {
+    const view = this.#openView();
+    if (isRefusedWhoeverPays(view, found)) return;
+    for (const purse of listOwnPurses(view, user)) {
+      if (purse === found.priced?.choice?.purse) continue;
+      const owner = budgetOwnerOf(purse);
+      const title = owner && titleOfBudget(view, owner);
+      const way = this.#tryChange(release, { way: "other-payer", purse, ...defined({ title }) });
+      if (way) yield way;
+      if (way && this.#depth === "first-ways") return;
+    }
+  }
+
+  #findWays(release: PlannedRelease, found: ReleaseFindings): readonly WayOut[] {
+    const { print, refusal } = found;
     const { job, ticket } = release;
     const facts = job.document?.facts;
     const user = this.#ownerOf(release);
     if (!facts || !user || !print) return [];
     const attempt = (change: ReleaseChange): WayOut | undefined => this.#tryChange(release, change);
-    const view = this.#openView();
-    const purses = listOwnPurses(view, user).filter((purse) => purse !== priced?.choice?.purse);
     const missing = missingCreditOf(refusal);
     const ranges = rangesOf(facts, ticket);
     const pageCount = ranges.reduce((sum, [from, to]) => sum + to - from + 1, 0);
@@ -235,14 +252,7 @@ export class Rehearsal {
       print.quote.impressionsColor > 0
         ? attempt({ way: "black", ticket: withMonochrome(ticket) })
         : undefined,
-      ...purses.map((purse) => {
-        const owner = budgetOwnerOf(purse);
-        return attempt({
-          way: "other-payer",
-          purse,
-          ...defined({ title: owner && titleOfBudget(view, owner) }),
-        });
-      }),
+      ...this.#findOtherPayers(release, user, found),
       // The first copies and pages of a rest have come out already.
       ticket.resumeAt
         ? undefined
@@ -261,6 +271,15 @@ export class Rehearsal {
         : undefined,
     ].filter((way) => way !== undefined);
   }
+}
+
+/** Whether a release was refused before its payer was chosen, or by a quota that caps all prints of its owner. */
+function isRefusedWhoeverPays(view: View, { priced, refusal }: ReleaseFindings): boolean {
+  // A budget brings its activity, whose quota such a rule reads.
+  if (readRuleBook(view)?.rules.some(({ when }) => testsQuota(when))) return false;
+  if (!priced) return refusal?.refused !== "purse-not-allowed";
+  const isOwnQuota = refusal?.refused === "quota-reached" && refusal.with?.["owner"] === "user";
+  return isOwnQuota && !priced.planned && !view.isAlone;
 }
 
 export function listPlacesToPay(state: StateReader): {

@@ -93,8 +93,6 @@ const activities = createUnitHandlers("activity");
 
 const sites = createUnitHandlers("site");
 
-/** Users are described in batches of this size, so that prices and rights are read once for each batch. */
-const viewBatchSize = 10;
 
 export const handlers: Handlers<typeof routes, PeopleContext> = {
   // Makes accounts for guests.
@@ -287,14 +285,10 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
       closed: query.closed,
       ...defined({ among }),
     });
-    const batches = Map.groupBy(users, (_, n) => Math.floor(n / viewBatchSize)).values();
-    const views = await mapInTurns(batches, (batch) =>
-      query.standing
-        ? buildViewsWithStanding(context, batch)
-        : batch.map((user) => buildUserView(context, user)),
-    );
     return {
-      users: views.flat(),
+      users: query.standing
+        ? await finishInTurns(buildViewsWithStanding(context, users))
+        : await mapInTurns(users, (user) => buildUserView(context, user)),
       total,
       ...(next ? { next: encodeCursor(query.sort, next) } : {}),
     };

@@ -3,6 +3,7 @@ import { isActivityUnasked } from "../../domain/people/organisational-unit.ts";
 import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import { defined } from "../../domain/defined.ts";
+import { finishAtOnce, type LongWork, mapInSteps } from "../../domain/long-work.ts";
 import { subtractGroups } from "../../domain/people/group-nesting.ts";
 import { personFieldNames, pickFields } from "../../domain/people/person-fields.ts";
 import type { PersonSource, RoleScope, User } from "../../domain/people/user.ts";
@@ -71,9 +72,9 @@ export function buildUserView(context: PeopleContext, user: User): UserView {
 }
 
 /** Builds the views of some users, each with whether they can print now. */
-export function buildViewsWithStanding(context: PeopleContext, users: readonly User[]): UserView[] {
-  const standings = context.accounting.query({ name: "standings", users: users.map(({ id }) => id) });
-  return users.map((user, i) => ({
+export function* buildViewsWithStanding(context: PeopleContext, users: readonly User[]): LongWork<UserView[]> {
+  const standings = yield* context.accounting.query({ name: "standings", users: users.map(({ id }) => id) });
+  return yield* mapInSteps(users.entries(), ([i, user]) => ({
     ...buildUserView(context, user),
     ...defined({ standing: standings[i] }),
   }));
@@ -87,6 +88,6 @@ export function buildUserDetails(context: PeopleContext, user: User, by: Actor):
     permission: "cards.change",
     user: user.id,
   });
-  const view = buildViewsWithStanding(context, [user])[0] as UserView;
+  const view = finishAtOnce(buildViewsWithStanding(context, [user]))[0] as UserView;
   return refusal?.with?.["above"] === undefined ? view : { ...view, hasMoreRights: true };
 }

@@ -27,7 +27,7 @@ export function* answerPriceQueries(
     const explanations = (yield* accounting.query({
       name: "explain-many-releases",
       jobs,
-      depth: "ways",
+      depth: "first-ways",
     })).flat();
     // The credit is that before the first job, because the terminal adds up the prices itself.
     const credits = new Map<string | undefined, Explanation["credit"]>();

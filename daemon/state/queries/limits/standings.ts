@@ -1,6 +1,6 @@
 // Queries for whether people can print now, and how many pages they have left.
 import type { UserId } from "../../../domain/ids.ts";
-import type { LongWork } from "../../../domain/long-work.ts";
+import { type LongWork, mapInSteps } from "../../../domain/long-work.ts";
 import { createCaveatFinder } from "../../print-caveats.ts";
 import { PrintObstacles, type Standing } from "../../print-obstacles.ts";
 import type { QueryTable } from "../query-table.ts";
@@ -33,7 +33,7 @@ export interface StandingQueries {
   /** What a side and a sheet cost a person at each printer. */
   "own-prices": { input: { user: UserId }; answer: ReturnType<SamplePrints["listPrices"]> | undefined };
   /** The answer has the order of `users`. A closed or unknown user has no standing. */
-  standings: { input: { users: readonly UserId[] }; answer: readonly (Standing | undefined)[] };
+  standings: { input: { users: readonly UserId[] }; answer: LongWork<readonly (Standing | undefined)[]> };
   /** The active people matching the search who cannot print one black page, have used up a quota, or both. */
   "hindered-people": {
     input: PeopleSearch & { cannotPrint: boolean; quotaUsedUp: boolean };
@@ -78,14 +78,15 @@ export const standingQueries: QueryTable<StandingQueries> = {
   standings: {
     answer(state, { users }) {
       const obstacles = new PrintObstacles(state);
-      return users.map((id) => {
+      return mapInSteps(users, (id) => {
         const person = state.people.findActive(id);
         return person && obstacles.describe(person);
       });
     },
     scope: {
-      filter: (standings, scope, { users }) =>
-        standings.map((standing, i) => (scope.includesUser(users[i]) ? standing : undefined)),
+      *filter(standings, scope, { users }) {
+        return (yield* standings).map((standing, i) => (scope.includesUser(users[i]) ? standing : undefined));
+      },
     },
   },
   "hindered-people": {

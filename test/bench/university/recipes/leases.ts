@@ -5,6 +5,7 @@ import { dayOf } from "../furnish.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { countTo, printerOf } from "../size.ts";
 import { putAndDelete } from "./paired.ts";
+import { onceFor } from "./props.ts";
 
 const params = { printer: printerOf(0) };
 const createTerms = () => ({
@@ -31,11 +32,11 @@ const nameInvoice = (): RecipeInput => ({ params: { ...params, invoice: invoiceI
 
 export const leaseRecipes: Recipes = {
   ...putAndDelete("/leases/{printer}", () => ({ params, body: createTerms() })),
-  "GET /leases": async ({ owner, size }) => {
+  "GET /leases": onceFor(async ({ owner, size }) => {
     for (const n of countTo(size.printers))
       await owner.call("PUT /leases/{printer}", { params: { printer: printerOf(n) }, body: createTerms() });
     return {};
-  },
+  }),
   "GET /leases/{printer}": withInvoice(() => ({ params })),
   "GET /leases/{printer}/invoices": withInvoice(() => ({ params })),
   "POST /leases/{printer}/invoices": withInvoice(() => ({ params, body: createInvoice() })),

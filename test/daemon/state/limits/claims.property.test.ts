@@ -163,7 +163,7 @@ function checkCardsAndHome(site: RandomSite): void {
       `warning of ${card.name}`,
     );
   const tasks = finishAtOnce(answerQuery({ name: "blocked-people" }, state));
-  const standings = answerQuery({ name: "standings", users: stuck }, state);
+  const standings = finishAtOnce(answerQuery({ name: "standings", users: stuck }, state));
   assert.ok(sumBy(tasks, ({ people }) => people) <= stuck.length);
   assert.equal(
     sumBy(tasks, ({ people, obstacle }) => (obstacle === "credit" ? 0 : people)),
@@ -173,7 +173,7 @@ function checkCardsAndHome(site: RandomSite): void {
 
 function checkPeople(site: RandomSite): void {
   const state = readWithPeople(site.world);
-  const standings = answerQuery({ name: "standings", users: site.people }, state);
+  const standings = finishAtOnce(answerQuery({ name: "standings", users: site.people }, state));
   for (const [n, user] of site.people.entries()) {
     const obstacle = standings[n]?.obstacle;
     assert.equal(obstacle === undefined, canPrint(site, user), `${user} is stopped by ${obstacle}`);
