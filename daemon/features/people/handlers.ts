@@ -93,7 +93,6 @@ const activities = createUnitHandlers("activity");
 
 const sites = createUnitHandlers("site");
 
-
 export const handlers: Handlers<typeof routes, PeopleContext> = {
   // Makes accounts for guests.
 

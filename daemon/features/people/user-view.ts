@@ -72,7 +72,10 @@ export function buildUserView(context: PeopleContext, user: User): UserView {
 }
 
 /** Builds the views of some users, each with whether they can print now. */
-export function* buildViewsWithStanding(context: PeopleContext, users: readonly User[]): LongWork<UserView[]> {
+export function* buildViewsWithStanding(
+  context: PeopleContext,
+  users: readonly User[],
+): LongWork<UserView[]> {
   const standings = yield* context.accounting.query({ name: "standings", users: users.map(({ id }) => id) });
   return yield* mapInSteps(users.entries(), ([i, user]) => ({
     ...buildUserView(context, user),

@@ -124,7 +124,8 @@ async function measureAtBothSizes(each: Case, full: Stage, tenth: Stage): Promis
   if ("failure" in small) return { name, failure: `at a tenth: ${small.failure}` };
   const loadsCode = mayLoadCode && isLoadingCode(large.first, small.first);
   if (!hasGrowth) return { name, ...large, loadsCode };
-  let growth = computeGrowth(large.cold, small.cold);
+  // A first run may leave the second nothing to do, as when it books everybody's grant.
+  let growth = computeGrowth(large.cold, large.isOnce ? small.first : small.cold);
   // A garbage collection on either side changes the ratio, so a narrow miss is measured again.
   for (let tries = 0; tries < 2 && growth > maxGrowth && growth < 2 * maxGrowth; tries++)
     growth = Math.min(

@@ -92,7 +92,7 @@ export class Stage {
         const cold = isOnce
           ? { ...first, hold: first.nextHold ?? first.hold }
           : await this.sample(each, "cold");
-        return { first, cold, warm: cold };
+        return { first, cold, warm: cold, isOnce };
       }
       const repeat = async (state: "cold" | "warm"): Promise<Sample> => {
         const sample = await this.sample(each, state);

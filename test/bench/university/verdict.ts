@@ -15,6 +15,8 @@ export interface Measured {
   /** Measured after a person, an account and a group have changed, so that the box's caches are stale. */
   readonly cold: Sample;
   readonly warm: Sample;
+  /** Set if the case takes too long to repeat, so that all three come from its first run. */
+  readonly isOnce?: boolean;
 }
 
 export type Result = {

@@ -6,6 +6,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { simpleParser } from "mailparser";
+import { createTransport } from "nodemailer";
 import { logIn } from "../../../daemon/features/sign-in/sign-in-services-fixture.ts";
 import { startCasServer } from "../../../fakes/cas-server.ts";
 import { startDovecot } from "../../../fakes/dovecot.ts";
@@ -55,7 +56,10 @@ const withMail =
 
 const startMailbox = onceFor(async ({ servers }) => servers.use(await startDovecot()));
 
-async function addMailbox(campus: Campus): Promise<RecipeInput> {
+async function addMailbox(
+  campus: Campus,
+  settings: Readonly<Record<string, string>> = {},
+): Promise<RecipeInput> {
   const { port, user, password } = await startMailbox(campus);
   await changeSettings(campus, {
     "mailToPrint.address": "documents@university.example",
@@ -64,9 +68,27 @@ async function addMailbox(campus: Campus): Promise<RecipeInput> {
     "mailToPrint.encryption": "none",
     "mailToPrint.user": user,
     "mailToPrint.password": password,
+    ...settings,
   });
   return {};
 }
+
+/** A visitor mails a document, and gets a link. The site's mail service vouches for them, so no name server is asked. */
+const mailAsVisitor = onceFor(async (campus) => {
+  const [from, service] = ["zoe@home.example", "mx.university.example"];
+  const { message } = await createTransport({ streamTransport: true, buffer: true }).sendMail({
+    from,
+    to: "documents@university.example",
+    headers: { "Authentication-Results": `${service}; dmarc=pass header.from=home.example` },
+    attachments: [{ filename: "letter.pdf", content: Buffer.from(onePagePdf()) }],
+  });
+  await addMailServer(campus);
+  await (await startMailbox(campus)).deliver(message as Buffer);
+  // The box reads its mailbox at once when these settings change.
+  await addMailbox(campus, { "mailToPrint.visitors": "true", "mailToPrint.trustedService": service });
+  const [, link] = /#visit=(\S+)/.exec(await readMail(campus, from)) ?? [];
+  return { body: { link } };
+});
 
 /**
  * Has the mailbox read by OAuth. Nothing reaches Google: the box keeps a server that was chosen by hand, and it
@@ -237,7 +259,7 @@ export const serverRecipes: Recipes = {
     await addMailServer(campus);
     return { params: { name: "mail" }, caller: await signIn(campus.box, administrator) };
   },
-  "POST /mail/mailbox/trial": addMailbox,
+  "POST /mail/mailbox/trial": (campus) => addMailbox(campus),
   "PUT /mail/oauth": addOAuthMailbox,
   "DELETE /mail/oauth": addOAuthMailbox,
   "PUT /me/push": describeSubscription,
@@ -262,7 +284,7 @@ export const serverRecipes: Recipes = {
   "DELETE /webhooks/{hook}": addWebhook,
   "POST /webhooks/{hook}/send": addWebhook,
   "POST /session/link": mailLink,
-  "POST /visits/link": mailLink,
+  "POST /visits/link": mailAsVisitor,
   "POST /session/entry": enterByCas,
   "POST /session/proof/entry": async (campus) => {
     const { caller, ...input } = await enterByCas(campus);

@@ -5,9 +5,10 @@ import { money } from "../../../../daemon/domain/money/money.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { type Depth, Rehearsal } from "../../../../daemon/state/release-explanation.ts";
 import { overlayState } from "../../../../daemon/state/sample-site.ts";
-import { allocate, changeAmelie, setBudget } from "../limits/budget-fixtures.ts";
+import { allocate, setBudget } from "../limits/budget-fixtures.ts";
+import { changeAmelie, sendJob } from "../limits/counted-jobs.ts";
 import { readWithPeople } from "../limits/peopled-sites.ts";
-import { amelie, operator as by, createSchool, hall, sendJob } from "../school.ts";
+import { amelie, operator as by, createSchool, hall } from "../school.ts";
 import type { World } from "../world.ts";
 
 /** Amélie has no credit, and three activities of which the first has no money. */
@@ -40,13 +41,23 @@ test("the portal gets every budget that can pay, and a terminal the first", () =
 
 test("no other payer is tried for a job that a rule refuses", () => {
   const world = createSite();
-  world.must({ name: "set-rules", by, zone: "UTC", rules: [{ id: "no", when: {}, action: { do: "refuse" } }] });
+  world.must({
+    name: "set-rules",
+    by,
+    zone: "UTC",
+    rules: [{ id: "no", when: {}, action: { do: "refuse" } }],
+  });
   assert.deepEqual(explain(world, "ways"), { payers: [], decisions: 1 });
 });
 
 test("other payers are tried when offered pages run out, but not when a personal quota caps all prints", () => {
   const world = createSite();
-  const quota = { owner: { kind: "user", name: amelie }, limits: { pages: 0 }, span: "month", zone: "UTC" } as const;
+  const quota = {
+    owner: { kind: "user", name: amelie },
+    limits: { pages: 0 },
+    span: "month",
+    zone: "UTC",
+  } as const;
   world.must({ name: "set-quota", by, quota });
   assert.deepEqual(explain(world, "ways"), { payers: [], decisions: 1 });
   world.must({ name: "set-quota", by, quota: { ...quota, offered: { beyond: "refuse" } } });
