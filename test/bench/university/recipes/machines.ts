@@ -7,7 +7,7 @@ import { onePagePdf } from "../../one-page.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { busiest, password, terminalOf, loginOf } from "../size.ts";
-import { addNetworkPrinter, newName, onceFor, startPrinter, waitUntilInspected } from "./props.ts";
+import { addNetworkPrinter, addScanner, newName, onceFor, startPrinter, waitUntilInspected } from "./props.ts";
 
 const address = "127.0.0.1";
 
@@ -17,6 +17,14 @@ const startSnmpCopier = onceFor(async ({ owner, servers }) => {
   servers.adopt(await startCopier("kyocera", { port }), (copier) => copier.close());
   return { body: { address } };
 });
+
+const addSnmpCopier: Recipe = async (campus) => {
+  const { owner } = campus;
+  const params = { copier: newName(campus) };
+  await startSnmpCopier(campus);
+  await owner.call("PUT /copiers/{copier}", { params, body: { address, interface: "counters" } });
+  return { params, undo: () => owner.call("DELETE /copiers/{copier}", { params }) };
+};
 
 const startPulseModule = onceFor(async ({ servers }) =>
   servers.adopt(await startModule(), (module) => module.close()),
@@ -106,6 +114,10 @@ export const machineRecipes: Recipes = {
   "POST /discovery/printers": onceFor(async (campus) => ({ body: { address: await startPrinter(campus) } })),
   "POST /copiers/proposal": startSnmpCopier,
   "POST /copiers/{copier}/trial": tryCopier,
+  "POST /copiers/{copier}/recording": addSnmpCopier,
+  "POST /scanning/scanners/{scanner}/recording": async (campus) => ({
+    params: (await addScanner(campus)).params,
+  }),
   "GET /copiers/{copier}/panel": addCopierWithPanel,
   "PUT /copiers/{copier}/panel": addCopierWithPanel,
   "DELETE /copiers/{copier}/panel": addCopierWithPanel,
