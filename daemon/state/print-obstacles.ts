@@ -69,7 +69,7 @@ export class PrintObstacles {
     this.#site = new SampleSite(state);
     this.#needsFigures = this.#site.rules.some(({ when }) => testsQuota(when));
     const prepays = createPrepayTest(this.#site.state);
-    this.#kinds = new PersonKinds(this.#site, (samples) => ({
+    this.#kinds = new PersonKinds<Kind>(this.#site, (samples) => ({
       prices: samples.listBlackPrices(),
       limits: samples.listLimits().map((limit) => ({
         ...limit,
