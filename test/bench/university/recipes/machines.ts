@@ -7,7 +7,14 @@ import { onePagePdf } from "../../one-page.ts";
 import type { Campus } from "../campus.ts";
 import type { Recipe, RecipeInput, Recipes } from "../recipe.ts";
 import { busiest, password, terminalOf, loginOf } from "../size.ts";
-import { addNetworkPrinter, addScanner, newName, onceFor, startPrinter, waitUntilInspected } from "./props.ts";
+import {
+  addNetworkPrinter,
+  addScanner,
+  newName,
+  onceFor,
+  startPrinter,
+  waitUntilInspected,
+} from "./props.ts";
 
 const address = "127.0.0.1";
 
