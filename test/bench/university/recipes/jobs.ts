@@ -31,6 +31,7 @@ import {
   scanOrder,
   sendJob,
   sendLockedJob,
+  waitForScreen,
   waitUntilPrinted,
   waitUntilScanned,
   waitUntilStopped,
@@ -134,7 +135,7 @@ const atIdleScreen =
   (body: object): Recipe =>
   async (campus) => {
     await leaveTerminal(campus, { willShowCard: "number" in body });
-    return { body };
+    return { body, finish: () => waitForScreen(campus, "list", "told") };
   };
 
 const addScreen: Recipe = async ({ owner }) => {

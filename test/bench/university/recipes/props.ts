@@ -220,12 +220,12 @@ export const pressKeys = ({ owner }: Campus, keys: string): Promise<Json> =>
 export const showCard = ({ owner }: Campus, number = cardOf(0)): Promise<Json> =>
   owner.call("POST /terminals/{terminal}/card", { params: firstTerminal, body: { number } });
 
-export const waitForScreen = ({ owner }: Campus, wanted: string): Promise<Json> =>
+export const waitForScreen = ({ owner }: Campus, ...wanted: readonly string[]): Promise<Json> =>
   until(
     `the screen "${wanted}"`,
     async () => {
       const screen = await owner.call("GET /terminals/{terminal}/screen", { params: firstTerminal });
-      return screen.state === wanted ? screen : undefined;
+      return wanted.includes(screen.state) ? screen : undefined;
     },
     8_000,
   );
