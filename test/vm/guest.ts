@@ -40,8 +40,9 @@ const board: typeof pc = {
 };
 
 // Read here, because deadlines are constants of other modules. run.ts refuses wrong options.
-const { arch } = parseArgs({ options: { arch: { type: "string" } }, strict: false }).values;
+const options = { arch: { type: "string" }, memory: { type: "string" } } as const;
+const { arch, memory } = parseArgs({ options, strict: false }).values;
 export const guest = arch === "arm64" ? board : pc;
 
-/** Turns a deadline for the emulated PC into one for this guest. */
-export const scaleDeadline = (ms: number): number => ms * guest.deadlineFactor;
+/** Turns a deadline for the emulated PC into one for this guest. In the heavy morning, work also waits for its turn. */
+export const scaleDeadline = (ms: number): number => ms * guest.deadlineFactor * (memory ? 2 : 1);

@@ -23,8 +23,10 @@ import {
   prices,
   print,
   readStatus,
+  restSince,
   sendDocument,
   showCard,
+  waitFor,
 } from "./site.ts";
 
 const bookPages = 2_000;
@@ -54,7 +56,7 @@ async function scanLetter(site: MorningSite): Promise<void> {
 }
 
 async function waitForText({ box }: MorningSite): Promise<void> {
-  const scan = await pollSlowly("the scan's text", async () => {
+  const scan = await waitFor("the scan's text", async () => {
     const { scans } = await box.sendRequest<{ scans: ScanView[] }>("GET /api/v1/scans");
     return scans.find(({ recognition }) => recognition !== "waiting");
   });
@@ -72,17 +74,18 @@ async function fetchYearlyReport({ box }: MorningSite): Promise<void> {
   assert.ok(rows.length > people, `the report has ${rows.length} rows`);
 }
 
-/** Shows a card each second until `work` ends. */
+/** Shows one card after another until `work` ends. */
 async function showCardsDuring(site: MorningSite, work: Promise<unknown>, readUsed: MemoryGauge) {
   let isOver = false;
   let peak = Number.NEGATIVE_INFINITY;
   const cardMs: number[] = [];
   const showCards = async (): Promise<void> => {
     while (!isOver) {
+      const start = clock.monotonic();
       cardMs.push(await showCard(site, "hall", 2 + cardMs.length));
       await site.box.sendRequest("POST /api/v1/terminals/hall/keys", { keys: "*" });
       peak = Math.max(peak, await readUsed());
-      await clock.sleep(1_000);
+      await restSince(start, 1_000);
     }
   };
   await Promise.all([work.finally(() => (isOver = true)), showCards()]);
@@ -107,8 +110,9 @@ async function work(site: MorningSite, { jpeg, png }: ReturnType<typeof drawPhot
   let letters = 0;
   const printLetters = async (): Promise<void> => {
     for (; !isOver || letters < minPrints; letters++) {
+      const start = clock.monotonic();
       await print(site, `Letter ${letters}`, writePages(1), letters % 2 === 0 ? "raster" : "pdf");
-      if (!isOver) await clock.sleep(5_000);
+      if (!isOver) await restSince(start, 2_000);
     }
   };
   const ended = Object.entries(heavy).map(([text, done]) =>

@@ -28,6 +28,22 @@ const terminals = ["hall", "copier"].map((name) => ({
   devices: [{ driver: "simulated-reader" }, { driver: "simulated-keypad" }],
 }));
 
+/**
+ * Rests for five times as long as has passed since `start`, within bounds. An emulated box is thirty times slower than a
+ * real one, and at a fixed pace it would do nothing but answer this test.
+ */
+export const restSince = (start: number, minMs: number): Promise<void> =>
+  clock.sleep(Math.min(20 * minMs, Math.max(minMs, 5 * (clock.monotonic() - start))));
+
+/** Asks the more rarely, the longer it has waited. */
+export function waitFor<Found>(description: string, poll: () => Promise<Found | undefined>): Promise<Found> {
+  const start = clock.monotonic();
+  return pollSlowly(description, async () => {
+    await clock.sleep(Math.min(15_000, (clock.monotonic() - start) / 5));
+    return poll();
+  });
+}
+
 export const readStatus = ({ box }: MorningSite): Promise<StatusView> =>
   box.sendRequest("GET /api/v1/status");
 
@@ -53,7 +69,7 @@ export async function populate(site: MorningSite): Promise<void> {
   const values = { "devices.simulated": "true", "inspect.timeoutMs": "600000" };
   await box.sendRequest("PATCH /api/v1/settings", { values });
   await box.sendRequest("POST /api/v1/cluster", {});
-  await pollSlowly("the box to vote", async () => {
+  await waitFor("the box to vote", async () => {
     const status = await readStatus(site).catch(() => undefined);
     return status?.store.engine === "etcd" || undefined;
   });
@@ -103,7 +119,7 @@ export async function sendDocument(
 ): Promise<ListedJob> {
   const queue = `ipp://127.0.0.1:${ports.ipp}/ipp/print/school`;
   await printJob(queue, Readable.from([document]), "person0", title, [], "application/octet-stream");
-  return pollSlowly(`the pages of ${title}`, async () => {
+  return waitFor(`the pages of ${title}`, async () => {
     const { jobs } = await box.sendRequest<{ jobs: ListedJob[] }>("GET /api/v1/jobs?held=true");
     return jobs.find(
       (job) => job.title === title && (job.impressions || job.problem?.startsWith("document-")),
@@ -121,7 +137,7 @@ export async function print(
   const { id, problem } = await sendDocument(site, title, document);
   assert.equal(problem, undefined, `${title}: ${problem}`);
   await box.sendRequest(`POST /api/v1/jobs/${id}/release`, { printer }, { "idempotency-key": `print-${id}` });
-  await pollSlowly(`${title} on paper`, async () => {
+  await waitFor(`${title} on paper`, async () => {
     const job = await box.sendRequest(`GET /api/v1/jobs/${id}`);
     assert.match(String(job.state), /^(pending|processing|completed)$/, JSON.stringify(job));
     return job.state === "completed" || undefined;
