@@ -95,6 +95,6 @@ export const inspect = section({
     1000,
     600_000,
     60_000,
-    "Time for one try at one document; then the job is held with a sentence.",
+    "Time for one try at one document; then the job is held with a sentence. With poppler it begins anew after each 250 pages, up to nine times.",
   ),
 });

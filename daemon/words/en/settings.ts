@@ -146,7 +146,7 @@ export const settings = {
   "inspect.workers": { label: "Documents at the same time", what: "Number of documents analysed at once." },
   "inspect.timeoutMs": {
     label: "Time for one document",
-    what: "A document that takes longer can't be printed.",
+    what: "A document that takes longer can't be printed. Long ones get more time.",
   },
   "messages.printed": { label: "Job printed", what: "Tells people that their document has printed." },
   "messages.refunded": {

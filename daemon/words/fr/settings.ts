@@ -202,7 +202,7 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
   "inspect.workers": { label: "Documents à la fois", what: "Nombre de documents analysés en même temps." },
   "inspect.timeoutMs": {
     label: "Temps par document",
-    what: "Au-delà, le document ne peut pas être imprimé.",
+    what: "Au-delà, il ne peut pas être imprimé. Un long document a plus de temps.",
   },
   "messages.printed": {
     label: "Impression terminée",

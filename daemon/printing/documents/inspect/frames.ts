@@ -21,6 +21,8 @@ export const frameKinds = {
   answer: 7,
   /** From the inspector, before the result: the requested page (or the first) as PNG. */
   picture: 8,
+  /** From the inspector: it has rendered another `pagesPerTimeout` pages. */
+  progress: 9,
 } as const;
 
 export type FrameKind = (typeof frameKinds)[keyof typeof frameKinds];

@@ -47,6 +47,11 @@ export interface InspectSettings {
   readonly maxPauseMs: number;
 }
 
+/** The timeout begins anew after so many rendered pages, so that a slow or busy box can count a book. */
+export const pagesPerTimeout = 250;
+/** No document, and no inspector that a document has compromised, gets the timeout more often. */
+export const maxTimeouts = 10;
+
 /** A document with a banner is rendered more coarsely so that it fits in memory. This allows about 13 m² a page. */
 export const minBannerDpi = 20;
 

@@ -170,6 +170,7 @@ class InspectorProcess {
         pdfium: () => this.#getPdfium(),
         avoid: request.avoid,
         trying: (engine) => this.#out.write(encodeJsonFrame(frameKinds.trying, engine)),
+        onProgress: () => this.#out.write(encodeFrameHeader(frameKinds.progress, 0)),
       };
       if (toPrintFormat(request.format) !== request.format || request.pdf)
         return await this.#convertAndInspect(request, document, makers, tools, driver);

@@ -22,7 +22,7 @@ import { fontFolders } from "../convert/system-fonts.ts";
 import type { StampOrder } from "../convert/watermark-pdf.ts";
 import { createFrameReader, encodeFrameHeader, encodeJsonFrame, type Frame, frameKinds } from "./frames.ts";
 import { tmpfsDirectory } from "./held-document.ts";
-import type { InspectSettings } from "./inspection-limits.ts";
+import { type InspectSettings, maxTimeouts } from "./inspection-limits.ts";
 import type { InspectionRequest, InspectorSetup } from "./inspector-child.ts";
 import type { PdfEngineName } from "./pdf-engine.ts";
 import { parseInspectorResult } from "./result-validation.ts";
@@ -219,15 +219,21 @@ class RunningInspector implements Inspector {
     const takePicture = task.picture?.take ?? task.firstPage;
     const resultReceived = Promise.withResolvers<void>();
     const stop = (): void => this.kill();
-    const cancelTimeout = this.#clock.after(
-      this.#timeoutMs * (officeFormats.some((each) => each === task.format) ? officeTimeoutFactor : 1),
-      stop,
-    );
+    const timeoutMs =
+      this.#timeoutMs * (officeFormats.some((each) => each === task.format) ? officeTimeoutFactor : 1);
+    let cancelTimeout = this.#clock.after(timeoutMs, stop);
+    let timeouts = 1;
+    const renewTimeout = (): void => {
+      if (++timeouts > maxTimeouts) return;
+      cancelTimeout();
+      cancelTimeout = this.#clock.after(timeoutMs, stop);
+    };
     signal?.addEventListener("abort", stop, { once: true });
     const result = new Promise<DocumentFacts | Refusal>((resolve, reject) => {
       this.#onLost = (): void => reject(new InspectorLost(trying, wasKilledForMemory(this.#child)));
       this.#onFrame = (frame): void => {
         if (frame.kind === frameKinds.trying) trying = parseEngineName(frame);
+        else if (frame.kind === frameKinds.progress) renewTimeout();
         else if (frame.kind === frameKinds.bytes && takePdf) takePdf(frame.payload);
         else if (frame.kind === frameKinds.picture && takePicture) takePicture(frame.payload.slice());
         else if (frame.kind === frameKinds.answer) {

@@ -3,7 +3,7 @@
 import type { ChildProcess } from "node:child_process";
 import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "./held-document.ts";
-import type { InspectSettings } from "./inspection-limits.ts";
+import { type InspectSettings, maxTimeouts, pagesPerTimeout } from "./inspection-limits.ts";
 import type { Drawing } from "./pdf-engine.ts";
 import { createPpmReader } from "./ppm.ts";
 import { refuse } from "../../../domain/refusal.ts";
@@ -33,22 +33,30 @@ export async function drawWithPoppler(
   poppler: Poppler,
   settings: InspectSettings,
   pages: number | undefined,
+  onProgress?: () => void,
 ): Promise<Drawing> {
   const { dpi, maxPages, maxPagePixels } = settings;
   // Render each page's crop box at the inspection resolution. Always tell pdftoppm the last page to render,
   // so that it stops there however many pages the document claims to have.
   const args = ["-q", "-cropbox", "-r", String(dpi), "-l", String(pages ?? maxPages + 1), "/proc/self/fd/3"];
   const child = startConfined(poppler.sandbox, poppler.pdftoppm, args, {
-    limits: { addressBytes, fileBytes, openFiles, cpuSeconds: Math.ceil(settings.timeoutMs / 1000) },
+    limits: {
+      addressBytes,
+      fileBytes,
+      openFiles,
+      cpuSeconds: maxTimeouts * Math.ceil(settings.timeoutMs / 1000),
+    },
     stdio: ["ignore", "pipe", "ignore", document.file()],
     nested: true,
   });
   const ended = waitForExit(child);
   // Allow 10 % extra, because rounding up may add a row and a column.
   const reader = createPpmReader(settings, { pictures: pages ?? maxPages, pixels: maxPagePixels * 1.1 });
+  let reportAt = pagesPerTimeout;
   try {
     for await (const chunk of child.stdout ?? []) {
       if (!reader.push(chunk)) return "gave-up";
+      for (; reader.pictures.length >= reportAt; reportAt += pagesPerTimeout) onProgress?.();
     }
     const hasSucceeded = await ended;
     if (wasKilledForMemory(child)) return refuse("document-out-of-memory");

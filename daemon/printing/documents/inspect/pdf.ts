@@ -31,6 +31,8 @@ export interface PdfTools {
   readonly avoid: PdfEngineName | undefined;
   /** Called before an engine starts, so that a retry can avoid that engine if this process dies. */
   readonly trying: (engine: PdfEngineName) => void;
+  /** Called whenever poppler has rendered another `pagesPerTimeout` pages. */
+  readonly onProgress?: () => void;
   /** Called with the numbers (from 1) of the pages that rendered blank. */
   readonly blank?: (pages: readonly number[]) => void;
 }
@@ -163,7 +165,7 @@ async function draw(
   const { poppler, settings } = tools;
   let drawing: Drawing = "gave-up";
   if (engine === "pdfium") drawing = (await tools.pdfium()).draw(document, settings, count);
-  else if (poppler) drawing = await drawWithPoppler(document, poppler, settings, count);
+  else if (poppler) drawing = await drawWithPoppler(document, poppler, settings, count, tools.onProgress);
   if (drawing === "gave-up" || isRefusal(drawing)) return drawing;
   return drawing.map((page, i) => {
     const shade = tree?.pages[i]?.annotationShade;

@@ -61,7 +61,7 @@ export function createPpmReader(rule: ColorRule, limits: { pictures: number; pix
     }
     if (phase > 0) return;
     const whole = until - ((until - at) % 3);
-    if (coloured > colorPixels) at = whole;
+    if (coloured > colorPixels || isAllWhite(bytes.subarray(at, whole))) at = whole;
     for (; at < whole; at += 3) {
       const r = bytes[at] as number;
       const g = bytes[at + 1] as number;

@@ -2,6 +2,7 @@
 // documents. The tests really kill inspector processes.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
+import { Readable } from "node:stream";
 import { after, afterEach, test } from "node:test";
 import { isRefusal } from "../../../../../daemon/domain/refusal.ts";
 import {
@@ -13,6 +14,7 @@ import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { isFault } from "../../../../../daemon/runtime/faults.ts";
 import { findSandbox } from "../../../../../daemon/runtime/sandbox.ts";
 import { fixture } from "../../../../fixtures/make.ts";
+import { flatTree, pdfBytes } from "../../../../fixtures/pdf-bytes.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
 import { scratchFiles } from "../../../../setup/scratch.ts";
 import { needs } from "../../../../setup/tools.ts";
@@ -112,6 +114,33 @@ test("an unresponsive document analysis process is killed after a timeout", asyn
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const found = await inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
   assert.deepEqual(found, { refused: "document-unreadable" });
+});
+
+test("a book gets its time anew as its pages are counted, but ten times at most", {
+  skip: needs("pdftoppm"),
+}, async () => {
+  const timeoutMs = 123_456;
+  let timeouts = 0;
+  const inspection = inspectionWith(
+    { engine: "poppler", dpi: 2, timeoutMs },
+    {
+      ...systemClock,
+      after(ms, callback) {
+        if (ms === timeoutMs) timeouts++;
+        return systemClock.after(ms, callback);
+      },
+    },
+  );
+  for (const [pages, expected] of [
+    [249, 1],
+    [600, 3],
+    [2_750, 10],
+  ] as const) {
+    timeouts = 0;
+    const book = pdfBytes({ objects: flatTree(Array(pages).fill("100 100 200 200 re f")) });
+    const found = await inspection.inspect("application/pdf", () => Readable.from([book]), book.length);
+    assert.deepEqual([isRefusal(found) ? found : found.pages.length, timeouts], [pages, expected]);
+  }
 });
 
 test("poppler exits with the document analysis process that started it", {
