@@ -16,7 +16,7 @@ export function MonthTable() {
   const costs = useYearCosts();
   const { year, months: all = [] } = costs.data?.trend ?? {};
   const months = all.slice(0, all.findIndex(({ soFar }) => soFar) + 1).reverse();
-  const takings = useQueries({
+  const answers = useQueries({
     queries: months.map(({ month, soFar }) =>
       apiQuery("GET /api/v1/reports/{report}", {
         params: { report: "takings" },
@@ -28,7 +28,10 @@ export function MonthTable() {
         ...(!soFar && { refetchInterval: false }),
       }),
     ),
-  }).map(({ data }) => data?.total.values[0] ?? undefined);
+  });
+  const takings = answers.map(({ data }) => data?.total.values[0] ?? undefined);
+  const failed = answers.find((each) => each.error && !each.data);
+  if (failed) return <Pending error={failed.error} height={240} />;
   if (!books || !costs.data) return <Pending error={error ?? costs.error} height={240} />;
   const { closable } = books;
   const spent = months.map(({ soFar, finished = soFar }) => finished?.cost ?? 0);
