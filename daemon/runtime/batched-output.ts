@@ -4,7 +4,7 @@ import { getDefaultHighWaterMark, type Readable, setDefaultHighWaterMark } from 
 import { systemClock } from "./clock.ts";
 
 const batchBytes = 32 * 1024;
-/** The kernel holds some 200 writes, which Ghostscript makes in 3 ms. */
+/** The pause between two reads. It is short, because the program stops once the kernel's buffer is full. */
 const gatherMs = 1;
 
 /** Starts a program whose output is read only when it is asked for. `spawn` has no option for that. */

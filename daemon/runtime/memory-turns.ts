@@ -49,7 +49,7 @@ export const isLargeNeed = ({ bytes }: Pick<Need, "bytes">): boolean => bytes > 
 
 type Lane = "small" | "large" | "long";
 
-/** Work keeps its order only within its lane. */
+/** Small, large and long work wait in separate queues, called lanes, so that a letter can pass a book. */
 export const chooseLane = (need: Pick<Need, "bytes" | "isLong">): Lane =>
   need.isLong ? "long" : isLargeNeed(need) ? "large" : "small";
 
@@ -63,7 +63,7 @@ const displaced = new Error("the work made room for a print");
 const mayOvertake = (turn: Turn, running: Turn): boolean =>
   !turn.isLong && (running.stop ? running.isLong === true && !running.isLastTry : turn.urgency === "printer");
 
-/** The least urgent work comes first; of that what has a try left, what is soon done again, and the largest. */
+/** Sorts work by what is stopped first: the least urgent, then first tries, then short work, then the largest. */
 const compareVictims = (a: Turn, b: Turn): number =>
   rankOf(b) - rankOf(a) ||
   Number(a.isLastTry) - Number(b.isLastTry) ||

@@ -1,6 +1,6 @@
 // Sorts people into kinds that no setting tells apart, so that sample jobs are decided once for each kind. A new
-// check of a release that treats people differently must be added to `#describe`, and one that treats activities
-// differently to `alike-activities.ts`.
+// check of a release that treats people differently must be added to `#describe`. A check that treats activities
+// differently must be added to `alike-activities.ts`.
 import type { Reach } from "../domain/access/role-permissions.ts";
 import { kindOf } from "../domain/boxes/establishment.ts";
 import { defined } from "../domain/defined.ts";

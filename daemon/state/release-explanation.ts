@@ -224,7 +224,7 @@ export class Rehearsal {
     };
   }
 
-  /** Somebody with fifty budgets and a hundred refused jobs waits at a terminal while these are tried. */
+  /** Yields the other purses that could pay for a refused job. Each try is a whole decision, so few are made. */
   *#findOtherPayers(release: PlannedRelease, user: User, found: ReleaseFindings): Generator<WayOut> {
     const view = this.#openView();
     if (isRefusedWhoeverPays(view, found)) return;

@@ -34,7 +34,7 @@ interface PrinterSet {
   readonly likeness: string;
 }
 
-/** A printer that stands for `all`. */
+/** The printer at which a sample job is decided. The result holds for every printer in `all`. */
 export interface SamplePrinter extends PrinterSet {
   readonly printer: Printer;
 }

@@ -81,7 +81,7 @@ export interface GroupCard extends Readonly<Group> {
   /** The topics on which this group has the same terms as its first parent group. */
   readonly inherits: readonly TermTopic[];
   readonly exceptions: readonly Exception[];
-  /** Those that concern at least one of its people, or would concern the first. */
+  /** The caveats that concern at least one member. For an empty group, those that its first member would have. */
   readonly caveats: readonly Caveat[];
   /** Set if its first parent group has the same caveats. */
   readonly inheritsCaveats: boolean;

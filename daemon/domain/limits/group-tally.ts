@@ -28,7 +28,7 @@ export interface Members {
   readonly groups: readonly string[];
   readonly people: readonly { readonly id: UserId }[];
   readonly outcome: Outcome;
-  /** Those that concern at least one of them. */
+  /** The caveats that concern at least one of these people. */
   readonly caveats?: readonly Caveat[];
   /** Set if none of them can print, however long they wait. `unpaid`: they prepay, and have not yet. */
   readonly obstacle?: Obstacle | "unpaid";

@@ -31,7 +31,7 @@ import {
 
 const run = promisify(execFile);
 const clock = systemClock;
-/** A slow board needs long for a command while the box is starting. With the longest trial, it fills the unit's limit. */
+/** Timeout of `quoin status`. Added to the longest trial, it stays within the ten minutes of quoin-trial.service. */
 const statusMs = 120_000;
 
 const commands = { install, trial, settle };

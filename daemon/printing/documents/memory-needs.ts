@@ -23,7 +23,7 @@ const pixelBytes: Readonly<Partial<Record<DocumentFormat, number>>> = {
 };
 /** libjpeg keeps a progressive picture's coefficients until its last scan. */
 const coefficientBytes = 2;
-/** A camera's notes and thumbnail come before a JPEG's size. */
+/** How much of a picture is read to find its width and height. In a JPEG, Exif data and a thumbnail come first. */
 const headerBytes = 256 * 1024;
 const jpegStart = Buffer.of(0xff, 0xd8, 0xff);
 

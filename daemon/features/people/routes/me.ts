@@ -54,7 +54,7 @@ export const meView = z
     payer: purseStanding.exactOptional(),
     /** Set if a page costs nothing, at any printer. */
     isFree: z.literal(true).exactOptional(),
-    /** Opening hours, and rules on the document or the time, that can make exceptions. */
+    /** Why some jobs may be decided differently: opening hours, or print rules. */
     caveats: z.array(z.enum(caveats)),
     /**
      * What is left of the quotas that offer pages, and what happens beyond them. Absent without such a quota,

@@ -89,7 +89,7 @@ const card = z.object({
   inherits: z.array(z.enum(termTopics)),
   /** Its people for whom `terms` do not hold. */
   exceptions: z.array(exception),
-  /** Opening hours, and rules on the document or the time, that can make exceptions. Empty if its parent's card has them. */
+  /** Why some jobs may be decided differently: opening hours, or print rules. Empty if its parent's card has them. */
   caveats: z.array(z.enum(caveats)),
   /** Its settings that have no effect for some or all of its people. */
   losses: z.array(loss),

@@ -85,7 +85,7 @@ export const rightRoutes = defineRoutes("people", {
       printers: z.object({ all: z.int(), print: z.int(), color: z.int() }),
       /** Who pays for their next page. A page is absent if rights or rules allow it nowhere. */
       nextPages: z.object({ black: nextPage.exactOptional(), color: nextPage.exactOptional() }),
-      /** Opening hours, and rules on the document or the time, that can make exceptions. */
+      /** Why some jobs may be decided differently: opening hours, or print rules. */
       caveats: z.array(z.enum(caveats)),
     }),
   },

@@ -49,7 +49,7 @@ export interface InspectSettings {
 
 /** The timeout begins anew after so many rendered pages, so that a slow or busy box can count a book. */
 export const pagesPerTimeout = 250;
-/** No document, and no inspector that a document has compromised, gets the timeout more often. */
+/** The timeout starts at most this many times in one attempt, whatever progress an inspector reports. */
 export const maxTimeouts = 10;
 
 /** A document with a banner is rendered more coarsely so that it fits in memory. This allows about 13 m² a page. */
