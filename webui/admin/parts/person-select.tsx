@@ -32,13 +32,14 @@ export function PersonSelect({ label, chosen, choose, autoFocus }: Props) {
       value: login,
       label: name === login ? login : `${name} (${login})`,
     })) ?? [];
-  // Enter takes the typed login or else the first match, once the box has answered for all that was typed.
+  // Enter takes the typed login or else the only match, once the box has answered for all that was typed.
   useEffect(() => {
     if (entered !== search || !data || isPlaceholderData) return;
     setEntered(undefined);
-    const first = data.users.find(({ login }) => login === search) ?? data.users[0];
-    setOpen(!first);
-    if (first) choose(first.login);
+    const { users } = data;
+    const meant = users.length === 1 ? users[0] : users.find(({ login }) => login === search);
+    setOpen(!meant);
+    if (meant) choose(meant.login);
   });
   const onKeyDown = (event: KeyboardEvent): void => {
     const isChosen = people.some(({ value, label }) => value === chosen && label === typed);
