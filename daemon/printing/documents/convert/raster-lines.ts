@@ -45,10 +45,6 @@ export class LineAssembler implements PixelSink {
     this.#units = 0;
     this.#handle(this.#line, repeat, line + repeat >= height);
   }
-
-  color(): boolean {
-    return false; // no need to detect colour: the document has already been inspected
-  }
 }
 
 /** Transforms a line. The result is valid only until the next call. */

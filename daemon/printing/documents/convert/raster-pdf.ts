@@ -1,6 +1,6 @@
 // Converts PWG and Apple raster to PDF, for printers that accept neither. Each page becomes one image,
 // compressed while it is decoded so that only compressed data is in memory.
-import type { PixelSinkFactory, RasterColor, RasterDecoder, RasterPage } from "../inspect/raster.ts";
+import type { LineSinkFactory, RasterColor, RasterDecoder, RasterPage } from "../inspect/raster.ts";
 import { PackedLines } from "./packed-lines.ts";
 import { type PicturePage, writePicturesPdf } from "./pictures-pdf.ts";
 import { LineAssembler } from "./raster-lines.ts";
@@ -20,12 +20,12 @@ interface Source {
  */
 export const convertRasterToPdf = (
   document: Source,
-  createDecoder: (drawing: PixelSinkFactory) => RasterDecoder,
+  createDecoder: (drawing: LineSinkFactory) => RasterDecoder,
 ): Generator<Uint8Array> => writePicturesPdf(decodePages(document, createDecoder));
 
 function* decodePages(
   document: Source,
-  createDecoder: (drawing: PixelSinkFactory) => RasterDecoder,
+  createDecoder: (drawing: LineSinkFactory) => RasterDecoder,
 ): Generator<PicturePage> {
   const finishedPages: PicturePage[] = [];
   const decoder = createDecoder((page) => {

@@ -1,5 +1,5 @@
 // Copies the runs of a raster page whose pixels already suit the printer, without expanding them into lines.
-import type { PixelSink, RasterPage } from "../inspect/raster.ts";
+import type { CodeSink, PixelSink, RasterPage } from "../inspect/raster.ts";
 import { maxRun } from "./write-raster.ts";
 
 /** Receives the run-length coded lines of one page. A line's buffer is reused for the next line. */
@@ -9,69 +9,86 @@ export interface CodedLineSink {
 }
 
 const white = Uint8Array.of(0xff, 0xff, 0xff);
-/** Up to this many bytes, a loop copies faster than `set`, which needs a view of its source. */
-const maxLoopedBytes = 48;
 
-/** Rebuilds the coded lines of a page of 8-bit grey or RGB from its runs, and mirrors them if asked. */
-export class RunCopier implements PixelSink {
+/** Room for a line's repeat byte, and a code before each pixel. */
+const createLineBuffer = ({ width, unitBytes }: RasterPage): Uint8Array =>
+  new Uint8Array(1 + width * (unitBytes + 1));
+
+/** Passes on the coded lines of a page of 8-bit grey or RGB, and fills those that end early with white. */
+export class RunCopier implements CodeSink {
   readonly #page: RasterPage;
-  readonly #isMirrored: boolean;
   readonly #lines: CodedLineSink;
-  /** A mirrored line grows from the end of this buffer, any other from its second byte. */
   readonly #encoded: Uint8Array;
-  #bytes = 0;
+  #end = 1;
   #pixels = 0;
 
-  constructor(page: RasterPage, isMirrored: boolean, lines: CodedLineSink) {
+  constructor(page: RasterPage, lines: CodedLineSink) {
     this.#page = page;
-    this.#isMirrored = isMirrored;
     this.#lines = lines;
-    this.#encoded = new Uint8Array(1 + page.width * (page.unitBytes + 1));
+    this.#encoded = createLineBuffer(page);
+  }
+
+  codes(coded: Uint8Array, x: number): void {
+    this.#encoded.set(coded, this.#end);
+    this.#end += coded.length;
+    this.#pixels = x;
+  }
+
+  endLine(line: number, repeat: number): void {
+    const { width, height, unitBytes } = this.#page;
+    for (let x = this.#pixels; x < width; x += maxRun) {
+      this.#encoded[this.#end++] = Math.min(maxRun, width - x) - 1;
+      this.#encoded.fill(0xff, this.#end, (this.#end += unitBytes));
+    }
+    this.#encoded[0] = repeat - 1;
+    this.#lines.add(this.#encoded.subarray(0, this.#end));
+    this.#end = 1;
+    this.#pixels = 0;
+    if (line + repeat >= height) this.#lines.end();
+  }
+}
+
+/** Does the same with each line mirrored. */
+export class RunMirror implements PixelSink {
+  readonly #page: RasterPage;
+  readonly #lines: CodedLineSink;
+  /** A line grows from the end of this buffer. */
+  readonly #encoded: Uint8Array;
+  #start: number;
+  #pixels = 0;
+
+  constructor(page: RasterPage, lines: CodedLineSink) {
+    this.#page = page;
+    this.#lines = lines;
+    this.#encoded = createLineBuffer(page);
+    this.#start = this.#encoded.length;
   }
 
   run(bytes: Uint8Array, at: number, x: number, count: number): void {
-    const { unitBytes } = this.#page;
-    this.#copy(bytes, at, unitBytes, this.#addCode(count - 1, unitBytes));
+    this.#prependPixel(bytes, at);
+    this.#encoded[--this.#start] = count - 1;
     this.#pixels = x + count;
   }
 
   literal(bytes: Uint8Array, at: number, x: number, count: number): void {
-    const { unitBytes } = this.#page;
-    const length = count * unitBytes;
-    const to = this.#addCode(257 - count, length);
-    if (!this.#isMirrored) this.#copy(bytes, at, length, to);
-    else
-      for (let offset = 0; offset < length; offset += unitBytes)
-        this.#copy(bytes, at + offset, unitBytes, to + length - unitBytes - offset);
+    for (let pixel = 0; pixel < count; pixel++) this.#prependPixel(bytes, at + pixel * this.#page.unitBytes);
+    this.#encoded[--this.#start] = 257 - count;
     this.#pixels = x + count;
   }
 
   endLine(line: number, repeat: number): void {
     const { width, height } = this.#page;
     while (this.#pixels < width) this.run(white, 0, this.#pixels, Math.min(maxRun, width - this.#pixels));
-    const start = this.#isMirrored ? this.#encoded.length - this.#bytes - 1 : 0;
-    this.#encoded[start] = repeat - 1;
-    this.#lines.add(this.#encoded.subarray(start, start + 1 + this.#bytes));
-    this.#bytes = 0;
+    this.#encoded[--this.#start] = repeat - 1;
+    this.#lines.add(this.#encoded.subarray(this.#start));
+    this.#start = this.#encoded.length;
     this.#pixels = 0;
     if (line + repeat >= height) this.#lines.end();
   }
 
-  color(): boolean {
-    return false; // no need to detect colour: the document has already been inspected
-  }
-
-  /** Writes the code of a run, and returns the offset at which its `length` bytes of pixels belong. */
-  #addCode(code: number, length: number): number {
-    this.#bytes += 1 + length;
-    const at = this.#isMirrored ? this.#encoded.length - this.#bytes : this.#bytes - length;
-    this.#encoded[at] = code;
-    return at + 1;
-  }
-
-  #copy(bytes: Uint8Array, at: number, length: number, to: number): void {
-    const encoded = this.#encoded;
-    if (length > maxLoopedBytes) encoded.set(bytes.subarray(at, at + length), to);
-    else for (let i = 0; i < length; i++) encoded[to + i] = bytes[at + i] as number;
+  #prependPixel(bytes: Uint8Array, at: number): void {
+    const { unitBytes } = this.#page;
+    this.#start -= unitBytes;
+    for (let i = 0; i < unitBytes; i++) this.#encoded[this.#start + i] = bytes[at + i] as number;
   }
 }

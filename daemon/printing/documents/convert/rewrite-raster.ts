@@ -12,10 +12,10 @@ import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
-import type { PixelSink, RasterPage } from "../inspect/raster.ts";
+import type { LineSink, RasterPage } from "../inspect/raster.ts";
 import { createUrfDecoder } from "../inspect/urf.ts";
 import { createLineScaler, createPixelReader, createRowScaler, LineAssembler } from "./raster-lines.ts";
-import { type CodedLineSink, RunCopier } from "./raster-runs.ts";
+import { type CodedLineSink, RunCopier, RunMirror } from "./raster-runs.ts";
 import { createLineEncoder, writePageHeader } from "./write-raster.ts";
 
 export interface RewriteParts {
@@ -100,7 +100,7 @@ class PageWriter {
   }
 
   /** Starts the next source page. Returns undefined to skip a page outside the requested ranges. */
-  open(page: RasterPage, original: Uint8Array): PixelSink | undefined {
+  open(page: RasterPage, original: Uint8Array): LineSink | undefined {
     const { target, pageRanges, dpi, gray, sides, back, impressions } = this.#order;
     const number = ++this.#pageNumber;
     if (pageRanges && !pageRanges.some(([from, to]) => number >= from && number <= to)) return undefined;
@@ -120,7 +120,7 @@ class PageWriter {
     const dropsColor = gray && channels === 3;
     const keepsPixels = page.type === type && !page.isInk && !dropsColor;
     if (keepsPixels && width === page.width && height === page.height)
-      return new RunCopier(page, isMirrored, lines);
+      return isMirrored ? new RunMirror(page, lines) : new RunCopier(page, lines);
     const readPixels = dropsColor ? createGrayAsRgbReader(page) : createPixelReader(page, channels);
     const scaleLine = createLineScaler(page.width, width, channels, isMirrored);
     const addLine = createRowScaler(

@@ -4,7 +4,7 @@ import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   type ColorSpace,
   createRasterDecoder,
-  type PixelSinkFactory,
+  type LineSinkFactory,
   type RasterDecoder,
   type RasterDialect,
   type RasterLimits,
@@ -12,7 +12,7 @@ import {
 } from "./raster.ts";
 
 /** Creates a streaming decoder of PWG raster. */
-export const createPwgDecoder = (limits: RasterLimits, drawing?: PixelSinkFactory): RasterDecoder =>
+export const createPwgDecoder = (limits: RasterLimits, drawing?: LineSinkFactory): RasterDecoder =>
   createRasterDecoder(pwgDialect, limits, drawing);
 
 /** Offsets of the fields that are needed (PWG 5102.4 table 2). */

@@ -75,7 +75,7 @@ const maxLineBytes = 2_500_000;
  * Creates the receiver of a page's decoded pixels, or returns undefined to skip the page. A decoder that is
  * given no such factory detects colour and repeated pages instead. `header` is valid only during the call.
  */
-export type PixelSinkFactory = (page: RasterPage, header: Uint8Array) => PixelSink | undefined;
+export type LineSinkFactory = (page: RasterPage, header: Uint8Array) => LineSink | undefined;
 
 /**
  * Creates a streaming decoder for one raster format, which finds the pages, their colour, copies and sides.
@@ -83,7 +83,7 @@ export type PixelSinkFactory = (page: RasterPage, header: Uint8Array) => PixelSi
 export function createRasterDecoder(
   dialect: RasterDialect,
   limits: RasterLimits,
-  createSink?: PixelSinkFactory,
+  createSink?: LineSinkFactory,
 ): RasterDecoder {
   /** Its first `restBytes` bytes are an unfinished header or run, to which the next chunk is appended. */
   let input: Uint8Array = new Uint8Array(0);
@@ -193,51 +193,55 @@ interface LineDecoder {
   readonly damaged: boolean;
 }
 
-function createLineDecoder(page: RasterPage, fillsLines: boolean, sink: PixelSink | undefined): LineDecoder {
+function createLineDecoder(page: RasterPage, fillsLines: boolean, sink: LineSink | undefined): LineDecoder {
   const { unitBytes, unitsPerLine, height } = page;
+  const pixelSink = sink && "run" in sink ? sink : undefined;
+  const codeSink = sink && "codes" in sink ? sink : undefined;
   let line = 0;
   let repeat = 0; // how often the current line repeats; 0 means its repeat byte comes next
   let unit = 0;
   let damaged = false;
 
-  const endLine = (): void => {
-    sink?.endLine(line, repeat);
-    line += repeat;
-    repeat = 0;
-    unit = 0;
+  /** Takes the current line's complete runs, up to a code 128, and returns the offset after them. */
+  const takeRuns = (bytes: Uint8Array, from: number): number => {
+    let at = from;
+    let x = unit;
+    while (x < unitsPerLine && at < bytes.length) {
+      const code = bytes[at] as number;
+      const isRun = code < 128;
+      const count = isRun ? code + 1 : 257 - code;
+      const next = at + 1 + (isRun ? unitBytes : count * unitBytes);
+      if (code === 128 || next > bytes.length) break;
+      if (x + count > unitsPerLine) damaged = true;
+      else if (isRun) pixelSink?.run(bytes, at + 1, x, count);
+      else pixelSink?.literal(bytes, at + 1, x, count);
+      at = next;
+      x += count;
+    }
+    unit = x;
+    if (!damaged) codeSink?.codes(bytes.subarray(from, at), x);
+    return at;
   };
 
   return {
     take(bytes, from) {
       let at = from;
-      const end = bytes.length;
-      while (line < height && !damaged) {
-        if (repeat === 0) {
-          if (at >= end) return at;
-          repeat = Math.min((bytes[at++] ?? 0) + 1, height - line);
-        }
-        if (at >= end) return at;
-        const code = bytes[at] ?? 0;
-        if (code === 128) {
-          if (!fillsLines) damaged = true;
+      while (line < height && !damaged && at < bytes.length) {
+        if (repeat === 0) repeat = Math.min((bytes[at++] as number) + 1, height - line);
+        at = takeRuns(bytes, at);
+        if (unit < unitsPerLine) {
+          if (bytes[at] !== 128) return at;
+          damaged = !fillsLines;
           at += 1;
-          unit = unitsPerLine;
-        } else {
-          const isRun = code < 128;
-          const count = isRun ? code + 1 : 257 - code;
-          const length = isRun ? unitBytes : count * unitBytes;
-          if (end - at < 1 + length) return at;
-          if (unit + count > unitsPerLine) damaged = true;
-          else if (sink)
-            isRun ? sink.run(bytes, at + 1, unit, count) : sink.literal(bytes, at + 1, unit, count);
-          at += 1 + length;
-          unit += count;
         }
-        if (unit >= unitsPerLine) endLine();
+        sink?.endLine(line, repeat);
+        line += repeat;
+        repeat = 0;
+        unit = 0;
       }
       return at;
     },
-    color: () => sink?.color() ?? false,
+    color: () => pixelSink?.color?.() ?? false,
     get done() {
       return line >= height && !damaged;
     },
@@ -247,13 +251,22 @@ function createLineDecoder(page: RasterPage, fillsLines: boolean, sink: PixelSin
   };
 }
 
+export type LineSink = PixelSink | CodeSink;
+
+/** Receives a page run by run. */
 export interface PixelSink {
   /** Adds a run: the unit at `bytes[at]`, repeated `count` times from position `x` of the line. */
   run(bytes: Uint8Array, at: number, x: number, count: number): void;
   literal(bytes: Uint8Array, at: number, x: number, count: number): void;
   /** Ends a line, which repeats `repeat` times from row `line`. Any unfilled rest of it is white. */
   endLine(line: number, repeat: number): void;
-  color(): boolean;
+  color?(): boolean;
+}
+
+/** Receives a page's checked runs as they are coded, which costs nothing for each run. */
+export interface CodeSink extends Pick<PixelSink, "endLine"> {
+  /** Adds runs that fill the line up to position `x`. `coded` is valid only during the call. */
+  codes(coded: Uint8Array, x: number): void;
 }
 
 /**

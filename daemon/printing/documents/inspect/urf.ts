@@ -6,14 +6,14 @@ import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
   type ColorSpace,
   createRasterDecoder,
-  type PixelSinkFactory,
+  type LineSinkFactory,
   type RasterDecoder,
   type RasterDialect,
   type RasterLimits,
   type RasterPage,
 } from "./raster.ts";
 
-export const createUrfDecoder = (limits: RasterLimits, createSink?: PixelSinkFactory): RasterDecoder =>
+export const createUrfDecoder = (limits: RasterLimits, createSink?: LineSinkFactory): RasterDecoder =>
   createRasterDecoder(urfDialect, limits, createSink);
 
 const magic = [0x55, 0x4e, 0x49, 0x52, 0x41, 0x53, 0x54, 0x00];
