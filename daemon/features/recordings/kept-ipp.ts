@@ -29,6 +29,11 @@ const wordFields = matchAny("class type unit name colorantname");
 
 const paperName = /^([a-z]+)_(.+)_([\d.]{1,8}x[\d.]{1,8}(?:mm|in))(.*)$/;
 const standardPapers = matchAny("iso na jis jpn prc roc asme");
+/** The sizes of PWG 5101.1 that the vocabulary lacks. A site can put any other word behind a standard's prefix. */
+const standardSizes =
+  matchAny(`(2|s?r)?[abc]\\d\\d?([cx]\\d)?(-tab)? \\d\\d?k(-\\d{3}x\\d{3})? (chou|kaku|you|number-)\\d\\d?
+  arch-[a-e] super-[ab] (eur-)?edp fanfold-(eur|us) govt-(legal|letter) index-4x6-ext photo-2l wide-format
+  exec hagaki invoice kahu monarch oufuku personal quarto`);
 const ownPapers = matchAny("custom disc roll om oe");
 const keywordTags: readonly number[] = [tags.keyword, tags.mimeMediaType, tags.charset];
 
@@ -70,7 +75,7 @@ function keepText(name: string, text: string, isKeyword: boolean, filter: TextFi
   if (!wordedAttributes.test(name)) return undefined;
   const [, family = "", paper = "", size, rest = ""] = paperName.exec(text) ?? [];
   if (!standardPapers.test(family) && !ownPapers.test(family)) return keepWords(text);
-  const isStandard = standardPapers.test(family) && /^[a-z\d.-]+$/.test(paper);
+  const isStandard = standardPapers.test(family) && standardSizes.test(paper);
   return `${family}_${isStandard ? paper : keepWords(paper)}_${size}${keepWords(rest)}`;
 }
 

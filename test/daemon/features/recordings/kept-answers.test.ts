@@ -145,6 +145,7 @@ test("a recording keeps only known IPP attributes, and hides a site's own word a
     integer("vendor-pin-default", 4711),
     nameValue("media-type-supported", "custom-dupont"),
     keyword("media-supported", "iso_a4_210x297mm", "custom_dupont_100x200mm", "na_Amélie_4x6in"),
+    keyword("media-ready", "jpn_hagaki_100x148mm", "na_letter-extra_9.5x12in", "iso_a4-dupont_210x297mm"),
     { name: "media-col-ready", values: [{ tag: tags.begCollection, value: members }] },
     {
       name: "printer-input-tray",
@@ -157,6 +158,11 @@ test("a recording keeps only known IPP attributes, and hides a site's own word a
       [tags.keyword, "iso_a4_210x297mm"],
       [tags.keyword, "custom_hidden1_100x200mm"],
       [tags.keyword, "na_hidden2_4x6in"],
+    ],
+    "media-ready": [
+      [tags.keyword, "jpn_hagaki_100x148mm"],
+      [tags.keyword, "na_letter-extra_9.5x12in"],
+      [tags.keyword, "iso_a4-hidden1_210x297mm"],
     ],
     "media-col-ready": [[tags.begCollection, { "media-type": [[tags.keyword, "custom-hidden1"]] }]],
     "printer-input-tray": [[tags.octetString, "level=-3;name=hidden1;"]],
