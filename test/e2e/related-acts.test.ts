@@ -34,3 +34,17 @@ test("an administrator gives a role from Security, and opens a grant's account f
     ["activity:Erasmus"],
   );
 });
+
+test("Enter chooses nobody while several people match what was typed", { skip, timeout }, async (t) => {
+  const { box } = await shared();
+  for (const login of ["zoe.blanc", "zoe.noir"])
+    await box.client.call("POST /api/v1/users", { body: { login, name: login } });
+  const { page } = await openConsole(t, box, {}, "/admin/security");
+  await page.getByRole("link", { name: say("fr", "find.act.role") }).click();
+  const field = page.getByRole("combobox", { name: say("fr", "find.who") });
+  await field.fill("zoe");
+  await field.press("Enter");
+  await page.getByRole("option", { name: "zoe.noir" }).click();
+  await page.getByRole("checkbox", { name: say("fr", "roles.cashier") }).waitFor();
+  assert.match(page.url(), /zoe\.noir/);
+});
