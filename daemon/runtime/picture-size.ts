@@ -39,8 +39,13 @@ function readJpegSize(bytes: Buffer): Size | undefined {
   return frame && { height: frame.readUInt16BE(5), width: frame.readUInt16BE(7) };
 }
 
-/** Counts the samples of all colours of a progressive JPEG (ITU T.81 §B.2.2). Any other JPEG gives 0. */
-export function countProgressiveSamples(bytes: Buffer): number {
+const coefficientBytes = 2;
+
+/**
+ * The bytes that libjpeg holds until the last scan of a progressive JPEG: a coefficient for each sample of each colour
+ * (ITU T.81 §B.2.2). Any other JPEG gives 0.
+ */
+export function measureJpegCoefficients(bytes: Buffer): number {
   const frame = findJpegFrame(bytes);
   if (frame?.[1] !== 0xc2) return 0;
   const blocks = Array.from({ length: frame.readUInt8(9) }, (_, i) => {
@@ -48,7 +53,7 @@ export function countProgressiveSamples(bytes: Buffer): number {
     return (sampling >> 4) * (sampling & 15);
   });
   const samplesPerPixel = blocks.reduce((sum, each) => sum + each, 0) / Math.max(1, ...blocks);
-  return frame.readUInt16BE(5) * frame.readUInt16BE(7) * samplesPerPixel;
+  return frame.readUInt16BE(5) * frame.readUInt16BE(7) * samplesPerPixel * coefficientBytes;
 }
 
 function findJpegFrame(bytes: Buffer): Buffer | undefined {

@@ -6,6 +6,12 @@ import { access, constants } from "node:fs/promises";
 import { setPriority } from "node:os";
 import { delimiter, join } from "node:path";
 
+/**
+ * The CPU time of a helper that starts programs. Those cannot have more, because a process may not raise the limit that
+ * it inherited.
+ */
+export const maxNestedCpuSeconds = 3_600;
+
 export interface Limits {
   /** RLIMIT_AS, bytes of address space. For ordinary programs. */
   readonly addressBytes?: number;
@@ -291,11 +297,12 @@ export function buildConfinedCommand(
   // drop the capabilities that mounting needed
   if (mounts) line.push("--inh-caps=-all", "--ambient-caps=-all");
   if (sandbox.prlimit) {
+    const cpuSeconds = options.nested ? Math.min(limits.cpuSeconds, maxNestedCpuSeconds) : limits.cpuSeconds;
     line.push(
       sandbox.prlimit,
       "--core=0",
       `--stack=${stackBytes}`,
-      `--cpu=${limits.cpuSeconds}:${limits.cpuSeconds + cpuGraceSeconds}`,
+      `--cpu=${cpuSeconds}:${cpuSeconds + cpuGraceSeconds}`,
     );
     line.push(`--fsize=${limits.fileBytes}`, `--nofile=${limits.openFiles}`);
     if (limits.addressBytes !== undefined) line.push(`--as=${limits.addressBytes}`);

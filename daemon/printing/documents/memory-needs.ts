@@ -3,7 +3,7 @@
 import type { ConversionSpec } from "../../domain/jobs/conversion-plan.ts";
 import { type DocumentFormat, officeFormats, xpsFormat } from "../../domain/jobs/document.ts";
 import { mebibyte } from "../../runtime/free-memory.ts";
-import { countProgressiveSamples, readPictureSize } from "../../runtime/picture-size.ts";
+import { measureJpegCoefficients, readPictureSize } from "../../runtime/picture-size.ts";
 import { peek } from "./document-stream.ts";
 
 const inspectorBytes = 80 * mebibyte;
@@ -21,8 +21,6 @@ const pixelBytes: Readonly<Partial<Record<DocumentFormat, number>>> = {
   "image/png": 5,
   "image/webp": 11,
 };
-/** libjpeg keeps a progressive picture's coefficients until its last scan. */
-const coefficientBytes = 2;
 /** How much of a picture is read to find its width and height. In a JPEG, Exif data and a thumbnail come first. */
 const headerBytes = 256 * 1024;
 const jpegStart = Buffer.of(0xff, 0xd8, 0xff);
@@ -47,7 +45,7 @@ export async function estimatePixels(format: DocumentFormat, open: Open): Promis
 async function estimateFirstJpeg(open: Open): Promise<number> {
   const header = await readHeader(open);
   const at = header.indexOf(jpegStart);
-  return at < 0 ? 0 : coefficientBytes * countProgressiveSamples(header.subarray(at));
+  return at < 0 ? 0 : measureJpegCoefficients(header.subarray(at));
 }
 
 /** The file, what is made of it, and the pictures of one page. */

@@ -12,6 +12,7 @@ import type { Clock } from "../../../runtime/clock.ts";
 import { packagesFolder, productFolder } from "../../../runtime/installation.ts";
 import {
   killGroup,
+  maxNestedCpuSeconds,
   ownNode,
   type Sandbox,
   startConfined,
@@ -104,7 +105,7 @@ const dataBytes = 1536 * 1024 * 1024;
  * The CPU time limit over an inspector process's whole life, enough for a day's documents. A document that
  * sends the inspector into an endless loop hits the wall-clock timeout long before.
  */
-const cpuSeconds = 3_600;
+const cpuSeconds = maxNestedCpuSeconds;
 
 const openFiles = 256;
 

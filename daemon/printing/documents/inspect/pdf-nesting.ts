@@ -1,7 +1,9 @@
 // Detects PDF drawings that contain themselves or multiply without bound: nested forms (ISO 32000-1 §8.10),
 // pattern cells, Type 3 glyphs, soft masks and annotation appearances. A rendering engine would follow them
 // for minutes; this check reads each only once.
+import type { PdfEngineName } from "./pdf-engine.ts";
 import type { PdfFile } from "./pdf-file.ts";
+import { listUnfitEngines } from "./pdf-pictures.ts";
 import {
   isArray,
   isDict,
@@ -55,13 +57,13 @@ const categories: Readonly<Record<string, string>> = {
 const drawingCategories = new Set(Object.values(categories));
 
 /**
- * Follows the nested drawings of all pages, and reports whether any belongs to a layer. Throws PdfEndless if
- * one draws itself or expands to more than an engine could finish.
+ * Follows the nested drawings of all pages. Reports whether any belongs to a layer, and which engines cannot unpack
+ * one of the pictures. Throws PdfEndless if a drawing draws itself or expands to more than an engine could finish.
  */
 export function checkNesting(
   file: PdfFile,
   pages: Iterable<readonly [resources: PdfValue, annotations: PdfValue | undefined]>,
-): { readonly usesLayers: boolean } {
+): { readonly usesLayers: boolean; readonly unfitEngines: readonly PdfEngineName[] } {
   const nesting = new Nesting(file);
   try {
     for (const page of pages) nesting.check(...page);
@@ -70,11 +72,12 @@ export function checkNesting(
     // render anyway.
     if (!(error instanceof PdfTooLarge)) throw error;
   }
-  return { usesLayers: nesting.usesLayers };
+  return { usesLayers: nesting.usesLayers, unfitEngines: [...nesting.unfitEngines] };
 }
 
 class Nesting {
   usesLayers = false;
+  readonly unfitEngines = new Set<PdfEngineName>();
   readonly #file: PdfFile;
   /**
    * Maps the object number of each PDF stream to how many drawings the stream expands to, itself included.
@@ -83,6 +86,7 @@ class Nesting {
   readonly #weights = new Map<number, number | undefined>();
   /** Object numbers of resources already checked, because many pages and forms share them. */
   readonly #checked = new Set<number>();
+  readonly #checkedPictures = new Set<number>();
   readonly #hasDrawingsCache = new Map<number, boolean>();
   #bytesLeft = maxReadBytes;
   /** Number of drawing operators read so far. */
@@ -161,7 +165,7 @@ class Nesting {
   #weighContent(ref: number, outer: PdfDict | undefined, depth: number): number {
     const dict = this.#dict({ ref, gen: 0 });
     this.#checkExpression(dict?.get("OC"));
-    if (!dict || isPicture(dict)) return 0;
+    if (!dict || this.#checkPicture(ref)) return 0;
     const ownResources = this.#dict(dict.get("Resources"));
     this.#checkLayers(ownResources);
     const resources = ownResources ?? outer;
@@ -210,12 +214,20 @@ class Nesting {
     const known = isRef(entries) ? this.#hasDrawingsCache.get(entries.ref) : undefined;
     if (known !== undefined) return known;
     const has = [...(this.#dict(entries)?.values() ?? [])].some((value) =>
-      this.#streamsOf(category, value).some(
-        (ref) => this.#weights.has(ref) || !isPicture(this.#dict({ ref, gen: 0 })),
-      ),
+      this.#streamsOf(category, value).some((ref) => this.#weights.has(ref) || !this.#checkPicture(ref)),
     );
     if (isRef(entries)) this.#hasDrawingsCache.set(entries.ref, has);
     return has;
+  }
+
+  /** Returns false if the object is no picture. */
+  #checkPicture(ref: number): boolean {
+    if (this.#checkedPictures.has(ref)) return true;
+    const dict = this.#dict({ ref, gen: 0 });
+    if (!dict || !isName(dict.get("Subtype"), "Image")) return false;
+    this.#checkedPictures.add(ref);
+    for (const engine of listUnfitEngines(this.#file, ref, dict)) this.unfitEngines.add(engine);
+    return true;
   }
 
   #instructionsOf(ref: number): string {
@@ -245,8 +257,6 @@ class Nesting {
     return isDict(resolved) ? resolved : undefined;
   }
 }
-
-const isPicture = (dict: PdfDict | undefined): boolean => isName(dict?.get("Subtype"), "Image");
 
 const unescapeName = (name: string): string =>
   name.replace(/#([0-9a-fA-F]{2})/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));

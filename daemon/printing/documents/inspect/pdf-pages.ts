@@ -4,6 +4,7 @@
 import { defined } from "../../../domain/defined.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type PageAnnotations, type PageBox, readAnnotations, readBox } from "./pdf-annotations.ts";
+import type { PdfEngineName } from "./pdf-engine.ts";
 import type { PdfFile } from "./pdf-file.ts";
 import { PdfLayers } from "./pdf-layers.ts";
 import { checkNesting } from "./pdf-nesting.ts";
@@ -28,6 +29,8 @@ export interface PdfPage {
 
 export interface PdfPageTree {
   readonly pages: readonly PdfPage[];
+  /** The engines that would leave out one of the pictures. */
+  readonly unfitEngines: readonly PdfEngineName[];
   /**
    * Replacement PDF objects to append to the document. They replace page tree nodes with a wrong /Count,
    * pages with annotations that are not printed, and layer definitions.
@@ -134,8 +137,12 @@ export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusa
       steps.push({ value: kids[i] ?? null, inherited, path, above: node });
   }
   if (pages.length === 0) return refuse("document-empty");
-  const { usesLayers } = checkNesting(file, pageContents);
-  return { pages, ...listCorrections(file, nodes, annotated, layers.listCorrections(usesLayers)) };
+  const { usesLayers, unfitEngines } = checkNesting(file, pageContents);
+  return {
+    pages,
+    unfitEngines,
+    ...listCorrections(file, nodes, annotated, layers.listCorrections(usesLayers)),
+  };
 }
 
 function listCorrections(
@@ -143,7 +150,7 @@ function listCorrections(
   nodes: readonly CountedNode[],
   annotated: readonly AnnotatedPage[],
   layerCorrections: readonly Correction[],
-): Omit<PdfPageTree, "pages"> {
+): Omit<PdfPageTree, "pages" | "unfitEngines"> {
   const counts = nodes.flatMap(({ ref, dict, pages }): Correction[] =>
     ref && file.resolve(dict.get("Count")) !== pages
       ? [{ ref, dict: new Map([...dict, ["Count", pages]]) }]

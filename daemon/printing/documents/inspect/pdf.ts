@@ -69,9 +69,13 @@ async function drawPages(
   tree: PdfPageTree | undefined,
   tools: PdfTools,
 ): Promise<DocumentFacts | Refusal> {
+  const engines = chooseEngines(document, tree?.pages.length, tools).filter(
+    (engine) => !tree?.unfitEngines.includes(engine),
+  );
+  if (engines.length === 0) return refuse("document-too-large");
   let refusal: Refusal | undefined;
   let closeCallFacts: DocumentFacts | undefined;
-  for (const engine of chooseEngines(document, tree?.pages.length, tools)) {
+  for (const engine of engines) {
     tools.trying(engine);
     const drawing = await draw(engine, document, tree, tools);
     if (drawing === "gave-up") continue;
