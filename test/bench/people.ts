@@ -198,7 +198,13 @@ export async function measureReleaseToFirstByte(
       ...atTerminal,
       body: { keys: "#" },
     });
-    await until("the first byte", async () => (firstByteAt() > start ? true : undefined));
+    await until("the first byte", async () => (firstByteAt() > start ? true : undefined)).catch(
+      async (cause: unknown) => {
+        throw new Error(`Nothing was printed. The terminal showed:\n${(await pressed).lines.join("\n")}`, {
+          cause,
+        });
+      },
+    );
     times.push(firstByteAt() - start);
     await pressed;
     await until("the result", async () => {

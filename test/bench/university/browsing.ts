@@ -18,6 +18,9 @@ const maxReleaseToFirstByteMs = 150;
 const people = 40;
 /** The people at the terminal start at this number, so that they are not those whom the recipes use. */
 const firstPerson = 100;
+/** No recipe uses this terminal or printer. Some stop their printer in the middle of a print. */
+const terminal = terminalOf(2);
+const ownPrinter = printerOf(12);
 
 /** Returns the reading routes that the console's source names, except for downloads. */
 function listConsoleRoutes(): ShortName[] {
@@ -47,11 +50,10 @@ export async function measureWaitsWhileBrowsing(campus: Campus): Promise<Figure[
   });
   campus.servers.defer(() => printer.close());
   await owner.call("PUT /printers/{printer}", {
-    params: { printer: printerOf(0) },
+    params: { printer: ownPrinter },
     body: { uri: printer.uri },
   });
-  const terminal = terminalOf(0);
-  await owner.call("PUT /terminals/{terminal}", { params: { terminal }, body: { printers: [printerOf(0)] } });
+  await owner.call("PUT /terminals/{terminal}", { params: { terminal }, body: { printers: [ownPrinter] } });
   const sessions = { terminal, count: people, cardOf: (i: number) => cardOf(firstPerson + i) };
   const measureRound = async (): Promise<[number[], number[]]> => {
     await sendJobs(
