@@ -130,7 +130,7 @@ const listBudgetChoices = (core: Core): Promise<OverviewView["budgets"]> =>
 
 export async function listExceptions(
   core: Core,
-  { search = "", limit }: ExceptionsQuery,
+  { search = "", limit, budgets = true }: ExceptionsQuery,
 ): Promise<ExceptionsView> {
   const { people, total } = core.accounting.query({ name: "limit-exceptions", search, limit });
   return {
@@ -140,7 +140,7 @@ export async function listExceptions(
       ...defined({ quota: quota && toQuotaView(core, quota), payer: payer && toPayerView(core, payer) }),
     })),
     total,
-    budgets: await listBudgetChoices(core),
+    budgets: budgets ? await listBudgetChoices(core) : [],
   };
 }
 

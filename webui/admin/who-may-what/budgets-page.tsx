@@ -1,6 +1,5 @@
 // The console's list of budgets. It also offers to convert quotas of money into budgets.
 import { Select, Stack } from "@mantine/core";
-import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { Redirect } from "wouter";
 import type { BudgetView } from "../../../daemon/features/who-may-what/routes/budgets.ts";
@@ -10,6 +9,7 @@ import { foldForSearch } from "../../../daemon/words/index.ts";
 import { useAction } from "../../shared/actions.ts";
 import { isRunningOut } from "../../shared/budget-balance.tsx";
 import { ActionRow, AddButton } from "../../shared/buttons.tsx";
+import { toSearch } from "../../shared/limits.ts";
 import { useApi } from "../../shared/queries.ts";
 import { Hint, LoadError } from "../../shared/states.tsx";
 import { type Column, DataTable } from "../../shared/table.tsx";
@@ -19,7 +19,7 @@ import { Aside, useAside } from "../parts/drawer.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Allowed, useIsInReach } from "../parts/permissions.tsx";
 import { Section } from "../parts/section.tsx";
-import { saveUnit, unitsQuery, unitTitle } from "../parts/unit-kinds.ts";
+import { saveUnit, unitTitle } from "../parts/unit-kinds.ts";
 import { budgetUrl } from "../parts/urls.ts";
 import { ConvertOffer, OpenBudgetButton } from "./budget-opening.tsx";
 import { useSession } from "../../shared/session.tsx";
@@ -27,6 +27,8 @@ import { LinkButton } from "../../shared/links.tsx";
 
 /** The page of each department or activity has its own offer too. */
 const maxOffers = 20;
+/** Further departments and activities are found by typing. */
+const maxFoundUnits = 500;
 
 export function BudgetsPage() {
   const { say } = useWords();
@@ -167,12 +169,13 @@ function buildColumns(words: Words): Column<BudgetView>[] {
 /** Offers the departments and activities that have no budget yet. A new name becomes an activity. */
 function OwnerChoice({ budgets }: { readonly budgets: readonly BudgetView[] }) {
   const { say } = useWords();
-  const units = {
-    department: useQuery(unitsQuery("department")).data?.units ?? [],
-    activity: useQuery(unitsQuery("activity")).data?.units ?? [],
-  };
   const [chosen, choose] = useState<string | null>(null);
   const [typed, setTyped] = useState("");
+  const options = { query: { search: toSearch(typed), limit: maxFoundUnits }, keepsPrevious: true };
+  const units = {
+    department: useApi("GET /api/v1/departments", options).data?.units ?? [],
+    activity: useApi("GET /api/v1/activities", options).data?.units ?? [],
+  };
   const isInReach = useIsInReach();
   const taken = new Set<string>(budgets.map(({ purse }) => purse));
   const groups = (["department", "activity"] as const).map((kind) => ({

@@ -157,6 +157,8 @@ export type OverviewView = z.output<typeof overview>;
 const exceptionsQuery = z.strictObject({
   search: z.string().max(100).exactOptional(),
   limit: count(1000).default(50),
+  /** With `false`, the answer's `budgets` is empty. */
+  budgets: queryBoolean.exactOptional(),
 });
 export type ExceptionsQuery = z.output<typeof exceptionsQuery>;
 

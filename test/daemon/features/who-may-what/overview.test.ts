@@ -82,6 +82,9 @@ test("the group overview lists people with an individual quota or payer, within 
   assert.deepEqual(await list("?search=BOB"), [1, "Bob: establishment"]);
   assert.deepEqual(await list("", head), [1, "Anne Zoé: 5"]);
   await must(it.socket, "PATCH /budgets/department/Vie", {});
+  const countBudgets = async (query: string): Promise<number> =>
+    ((await must(it.socket, `GET /limits/exceptions${query}`)) as unknown as ExceptionsView).budgets.length;
+  assert.deepEqual([await countBudgets(""), await countBudgets("?budgets=false")], [1, 0]);
   await must(it.socket, "PUT /payers/user/bob", { pays: "department:Vie" });
   await must(it.socket, "DELETE /budgets/department/Vie");
   assert.deepEqual(await list(""), [1, "Anne Zoé: 5"], "Bob's payer ended with its budget");

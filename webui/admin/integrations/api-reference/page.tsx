@@ -122,9 +122,11 @@ function SubjectSection({
                 <span className={classes.who}>{describeCallers(call)}</span>
               </span>
             </Accordion.Control>
-            <Accordion.Panel>
-              {aside.open === call.operationId && <CallDetail document={document} call={call} />}
-            </Accordion.Panel>
+            {aside.open === call.operationId && (
+              <Accordion.Panel>
+                <CallDetail document={document} call={call} />
+              </Accordion.Panel>
+            )}
           </Accordion.Item>
         ))}
       </Accordion>

@@ -17,8 +17,8 @@ import { PersonSelect } from "../../parts/person-select.tsx";
 import { accountUrl } from "../../parts/urls.ts";
 import { describeQuota } from "../../../../daemon/words/print-terms.ts";
 import classes from "./cards.module.css";
-import type { Budget, Owner } from "./overview.ts";
-import { describeSetPayer, PayerForm } from "./payer.tsx";
+import { type Owner, useOverview } from "./overview.ts";
+import { describeSetPayer, PayerWordForm } from "./payer.tsx";
 import { QuotaForm } from "../quota-form.tsx";
 import { Sentence, Word } from "./sentence.tsx";
 
@@ -33,7 +33,7 @@ export function ExceptionsSection() {
   const [isAdding, setAdding] = useState(false);
   const [added, setAdded] = useState<string>();
   const { data, error } = useApi("GET /api/v1/limits/exceptions", {
-    query: { search, limit: maxShown },
+    query: { search, limit: maxShown, budgets: false },
     isAbortable: true,
     keepsPrevious: true,
   });
@@ -53,7 +53,7 @@ export function ExceptionsSection() {
     <Section id="exceptions" title={say("admin.page.exceptions")} aside={add}>
       <p className={classes.quiet}>{say("may.exception.hint")}</p>
       {isAdding && <PersonSelect label={say("may.trial.person")} chosen={added} choose={setAdded} />}
-      {added !== undefined && <ChosenPerson login={added} budgets={data.budgets} />}
+      {added !== undefined && <ChosenPerson login={added} />}
       {(typed !== "" || search !== "" || data.total > 12) && (
         <TextField
           type="search"
@@ -65,8 +65,7 @@ export function ExceptionsSection() {
         />
       )}
       {data.people.map(
-        (person) =>
-          person.login !== added && <PersonCard key={person.login} person={person} budgets={data.budgets} />,
+        (person) => person.login !== added && <PersonCard key={person.login} person={person} />,
       )}
       {data.total === 0 && !isAdding && <Text>{say(search ? "table.none" : "may.exception.none")}</Text>}
       {data.total > maxShown && (
@@ -77,22 +76,26 @@ export function ExceptionsSection() {
 }
 
 /** The card of a person who need not be an exception yet. */
-function ChosenPerson({ login, budgets }: { readonly login: string; readonly budgets: readonly Budget[] }) {
+function ChosenPerson({ login }: { readonly login: string }) {
   const { data, error } = useQuery({
     queryKey: derivedKey("GET /api/v1/limits/exceptions", login),
     queryFn: async ({ signal }): Promise<Person> => {
       const [{ people }, { name }] = await Promise.all([
-        callApi("GET /api/v1/limits/exceptions", { query: { search: login, limit: 1000 }, signal }),
+        callApi("GET /api/v1/limits/exceptions", {
+          query: { search: login, limit: 1000, budgets: false },
+          signal,
+        }),
         callApi("GET /api/v1/users/{login}", { params: { login }, signal }),
       ]);
       return people.find((each) => each.login === login) ?? { login, name };
     },
   });
   if (error && !data) return <LoadError error={error} />;
-  return data ? <PersonCard person={data} budgets={budgets} /> : <Skeleton h={76} />;
+  return data ? <PersonCard person={data} /> : <Skeleton h={76} />;
 }
 
-function PersonCard({ person, budgets }: { readonly person: Person; readonly budgets: readonly Budget[] }) {
+function PersonCard({ person }: { readonly person: Person }) {
+  const { budgets } = useOverview();
   const words = useWords();
   const { say } = words;
   const heading = useId();
@@ -107,7 +110,7 @@ function PersonCard({ person, budgets }: { readonly person: Person; readonly bud
   );
   const payerWord = (
     <Word needs="local.change" about="payer" of={name} label={payerText ?? say("may.exception.like-groups")}>
-      <PayerForm card={owner} budgets={budgets} />
+      <PayerWordForm card={owner} />
     </Word>
   );
   return (

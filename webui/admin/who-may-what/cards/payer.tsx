@@ -100,15 +100,8 @@ interface PayerFormProps {
   readonly wantsBudget?: boolean;
 }
 
-export const PayerWordForm = (props: PayerFormProps) => (
-  <PayerForm {...props} budgets={useOverview().budgets} />
-);
-
-export function PayerForm({
-  card,
-  wantsBudget,
-  budgets,
-}: PayerFormProps & { readonly budgets: readonly Budget[] }) {
+export function PayerWordForm({ card, wantsBudget }: PayerFormProps) {
+  const { budgets } = useOverview();
   const words = useWords();
   const payer = useAsOpened(card.payer);
   const first = wantsBudget ? (budgets[0]?.purse ?? "establishment") : (payer?.pays ?? "credit");
