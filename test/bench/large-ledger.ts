@@ -44,6 +44,7 @@ const rowsAtOnce = 200_000;
 interface WrittenJob {
   readonly charge: string;
   readonly job: string;
+  readonly jobRowId: string;
   readonly facts: readonly SQLInputValue[];
   readonly user: string;
   readonly amount: number;
@@ -67,10 +68,11 @@ function buildJobRows(n: number, at: number, { people, describeJob }: LargeLedge
     : '"currency":"money"';
   const legs = `[{"account":"user.${user}","amount":${-amount},${place}},{"account":"revenue","amount":${amount},"currency":"money"}]`;
   const charge = `{"at":${at},${by},"id":"settle.r${n}/0","job":"${names.job}","kind":"charge","legs":${legs},${login}"reservation":"r${n}",${salt}"user":"${user}"}`;
+  const jobRowId = `job.${names.job}/0`;
   const pages = `"impressions":${mono + color},"impressionsColor":${color}`;
   const sizes = `{"a4":[${mono},${color}]}`;
   const report = `{"department":"${department}","format":"application/pdf","groups":["${group}"],"sides":${sizes},"source":"ipp","twoSided":0}`;
-  const job = `{"activity":"${activity}","at":${at},${by},"charged":${amount},"ended":"completed","id":"job.j${n}/0",${pages},"job":"${names.job}","kind":"job",${login}"named":"x","number":${n},"printer":"${printer}","queue":"q","report":${report},"reservation":"r${n}",${salt}"sheets":${mono + color},"spoolBox":"${box}","strength":"proven","title":"","user":"${user}"}`;
+  const job = `{"activity":"${activity}","at":${at},${by},"charged":${amount},"ended":"completed","id":"${jobRowId}",${pages},"job":"${names.job}","kind":"job",${login}"named":"x","number":${n},"printer":"${printer}","queue":"q","report":${report},"reservation":"r${n}",${salt}"sheets":${mono + color},"spoolBox":"${box}","strength":"proven","title":"","user":"${user}"}`;
   const facts = [
     at,
     user,
@@ -86,7 +88,7 @@ function buildJobRows(n: number, at: number, { people, describeJob }: LargeLedge
     amount,
     "{}",
   ];
-  return { charge, job, user, amount, facts: [...facts, `["${group}"]`, sizes, null, 0, 0] };
+  return { charge, job, jobRowId, user, amount, facts: [...facts, `["${group}"]`, sizes, null, 0, 0] };
 }
 
 function makeUpNames(n: number, people: number): JobNames {
@@ -130,12 +132,12 @@ export function writeLedger(ledger: LargeLedger): void {
   database.exec("BEGIN");
   for (let n = 1; n <= rows / 2; n++) {
     const at = from + Math.floor(((n - 1) / (rows / 2)) * (to - from));
-    const { charge, job, facts, user, amount } = buildJobRows(n, at, ledger);
+    const { charge, job, jobRowId, facts, user, amount } = buildJobRows(n, at, ledger);
     for (const text of n === 1 ? [charge, job] : [])
       if (toCanonicalJson(JSON.parse(text)) !== text) throw new Error(`not as the ledger writes it: ${text}`);
     put(`settle.r${n}/0`, at, "charge", `r${n}`, charge);
     putDebit.run(`user.${user}`, seq, amount);
-    put(`job.j${n}/0`, at, "job", `r${n}`, job);
+    put(jobRowId, at, "job", `r${n}`, job);
     putFacts.run(seq, ...facts);
     if ((2 * n) % rowsAtOnce === 0) database.exec("COMMIT; BEGIN");
   }

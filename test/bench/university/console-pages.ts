@@ -137,13 +137,15 @@ async function stopProcessorClock(devTools: CDPSession): Promise<number> {
   return Math.round(1000 * (metrics.find(({ name }) => name === "TaskDuration")?.value ?? Number.NaN));
 }
 
-/** Lists the tabs of the open record, and the pages of the portal that the open page links to. */
+/** Lists the tabs of the open record with one row of each, and the pages of the portal that the open page links to. */
 async function listFurtherAddresses(page: Page): Promise<string[]> {
   const { pathname } = new URL(page.url());
   const isInPortal = !pathname.startsWith("/admin");
-  return (await page.evaluate(linkedPages)).filter((address) =>
+  const linked = (await page.evaluate(linkedPages)).filter((address) =>
     isInPortal ? /^\/my\/[\w-]+$/.test(address) : address.startsWith(`${pathname}?tab=`),
   );
+  const lastOfKind = new Map(linked.map((address) => [address.replace(/open=[^&]*/, "open"), address]));
+  return [...lastOfKind.values()];
 }
 
 /** This module closes the browser and reports the pages' errors itself. */
