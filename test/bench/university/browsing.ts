@@ -38,7 +38,7 @@ export async function measureWaitsWhileBrowsing(campus: Campus): Promise<Figure[
   const pages = [];
   for (const name of listConsoleRoutes()) {
     // A recipe that fails is reported with its route's own case.
-    const page = await makePageCase(name, { isDiscarded: true })
+    const page = await makePageCase(name, { isRepeated: true })
       .prepare(campus)
       .catch(() => undefined);
     if (page) pages.push(page);

@@ -129,7 +129,8 @@ function chooseCaller(campus: Campus, name: ShortName, { isScoped }: Variant): C
   return name.startsWith("GET ") && !routeOf(name).file ? campus.administrator : campus.owner;
 }
 
-function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {}): Case {
+/** A case that `isRepeated` leaves what its recipe has set up as it is, and does not parse its answers. */
+function makeCase(name: ShortName, variant: Variant, { isRepeated = false } = {}): Case {
   const { params, query, body } = routeOf(name);
   const choice = { ...variant.params, ...variant.query };
   const choices = Object.entries(choice).map((entry) => entry.join("="));
@@ -146,7 +147,7 @@ function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {
       } = (await recipes[name]?.(campus, trial)) ?? {};
       const input = {
         ...given,
-        isDiscarded,
+        isDiscarded: isRepeated,
         params: { ...fillObject(toSchema(params), name), ...given.params, ...variant.params },
         query: { ...fillObject(toSchema(query), name), ...given.query, ...variant.query },
         ...(body ? { body: { ...fillObject(toSchema(body), name), ...given.body } } : {}),
@@ -159,7 +160,7 @@ function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {
         const { status, json, lines } = await answer;
         if (status >= 400) throw new Error(`answered ${status} ${json?.code}: ${json?.detail}`);
         if (json?.failed?.length > 0) throw new Error(`failed for ${JSON.stringify(json.failed[0])}`);
-        await finish?.();
+        if (!isRepeated) await finish?.();
         return lines;
       };
       return Object.assign(act, { undo: () => undo?.() });
@@ -168,7 +169,7 @@ function makeCase(name: ShortName, variant: Variant, { isDiscarded = false } = {
 }
 
 /** Returns the request with which a page would call a route: for its first page, if it has pages. */
-export const makePageCase = (name: ShortName, options?: { isDiscarded: boolean }): Case =>
+export const makePageCase = (name: ShortName, options?: { isRepeated: boolean }): Case =>
   makeCase(name, listVariants(name).find(({ query }) => query?.["limit"] !== undefined) ?? {}, options);
 
 /** Returns the cases of all routes that can be repeated. */
