@@ -3,7 +3,8 @@
 import { getDefaultHighWaterMark, type Readable, setDefaultHighWaterMark } from "node:stream";
 import { systemClock } from "./clock.ts";
 
-const batchBytes = 32 * 1024;
+/** After a larger piece the program writes so fast that it would fill the kernel's buffer during a pause. */
+const batchBytes = 2 * 1024;
 /** The pause between two reads. It is short, because the program stops once the kernel's buffer is full. */
 const gatherMs = 1;
 

@@ -183,7 +183,7 @@ export function createConversion(parts: ConversionOptions): Conversion {
           render(oneCopy, original, signal),
           target,
           { ...renderOptions, target, copies, impressions },
-          parts,
+          { ...parts, isRendered: true },
         );
     return repeatRasterCopies(await writeToScratch(pages), pageEnds, order);
   };

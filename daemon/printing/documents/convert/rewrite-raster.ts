@@ -23,13 +23,16 @@ export interface RewriteParts {
   readonly signal: AbortSignal;
   /** Called after each page with the number of bytes so far. */
   readonly pageEnded: (offset: number) => void;
+  /** Set if Ghostscript made the raster for this order, so that no page is scaled. */
+  readonly isRendered?: boolean;
 }
 
 /**
- * The raster decoder is fed pieces of this size, so that the event loop can run between them. They are small
- * because a few bytes of input can expand to a whole page.
+ * The raster decoder is fed pieces of these sizes, so that the event loop can run between them. Those of a
+ * client's raster are small, because a few of its bytes can be scaled to a whole page.
  */
-const pieceBytes = 512;
+const sentPieceBytes = 512;
+const renderedPieceBytes = 8 * 1024;
 const maxBusyMs = 10;
 /** Lines are passed on in blocks of this size, because encrypting each by itself costs more than coding it. */
 const blockBytes = 64 * 1024;
@@ -57,11 +60,12 @@ export async function* rewriteRaster(
   document: AsyncIterable<Uint8Array>,
   format: RasterFormat,
   order: ConversionSpec,
-  { clock, signal, pageEnded }: RewriteParts,
+  { clock, signal, pageEnded, isRendered }: RewriteParts,
 ): AsyncGenerator<Uint8Array> {
   const writer = new PageWriter(order, format === order.target, pageEnded);
   const createDecoder = format === "image/urf" ? createUrfDecoder : createPwgDecoder;
   const decoder = createDecoder(inspectDefaults, (page, header) => writer.open(page, header));
+  const pieceBytes = isRendered ? renderedPieceBytes : sentPieceBytes;
   let yieldedAt = clock.monotonic();
   for await (const chunk of document) {
     for (let at = 0; at < chunk.length; at += pieceBytes) {
