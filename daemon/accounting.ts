@@ -19,6 +19,7 @@ import type { Domains } from "./domain/people/login.ts";
 import type { PrintRoomOrder } from "./domain/jobs/print-room-order.ts";
 import { isQuotaAccount } from "./domain/limits/quota.ts";
 import { isRefusal, type RefusalCode } from "./domain/refusal.ts";
+import { yieldToEventLoop } from "./runtime/event-loop.ts";
 import { sendGuarded } from "./state/request-safeguards.ts";
 import { Fault } from "./runtime/faults.ts";
 import type { Command, CommandName, Outcome } from "./state/commands.ts";
@@ -217,10 +218,10 @@ export class BoxAccounting implements Accounting {
    * Loads the kept records and indexes all users so that lists are fast, yielding to the event loop as it
    * goes.
    */
-  async learnPeople(yieldTurn: () => Promise<void>): Promise<void> {
+  async learnPeople(): Promise<void> {
     for (const loading of [this.#records.preload(), prepareRights(this.#reader)])
-      while (!this.#closed && !loading.next().done) await yieldTurn();
-    return this.#people.preload(yieldTurn, { aborted: () => this.#closed });
+      while (!this.#closed && !loading.next().done) await yieldToEventLoop();
+    return this.#people.preload(yieldToEventLoop, { aborted: () => this.#closed });
   }
 
   /** Number of committed ledger rows that still wait in the store to be copied to the ledger file. */
@@ -234,18 +235,14 @@ export class BoxAccounting implements Accounting {
    * rows of one revision together. The outbox is scanned once, with pauses for the event loop. Rows added
    * meanwhile are left for the next call.
    */
-  async *outbox(
-    batchSize: number,
-    yieldTurn: () => Promise<void>,
-    after = 0,
-  ): AsyncGenerator<readonly WaitingRow[]> {
+  async *outbox(batchSize: number, after = 0): AsyncGenerator<readonly WaitingRow[]> {
     const { replica: projection } = this.#deps;
     const upTo = projection.revision;
     const entries: Pick<KeyValue, "key" | "revision">[] = [];
     for (const { key, revision } of projection.scan("/k/row/")) {
       if (revision > upTo || revision <= after) continue;
       entries.push({ key, revision });
-      if (entries.length % outboxScanBatchSize === 0) await yieldTurn();
+      if (entries.length % outboxScanBatchSize === 0) await yieldToEventLoop();
     }
     entries.sort((a, b) => a.revision - b.revision);
     for (let start = 0, end = 0; start < entries.length; start = end) {
@@ -270,14 +267,11 @@ export class BoxAccounting implements Accounting {
   }
 
   /** Yields the records under `prefix`, and lets other work run in between. */
-  async *walk<P extends TrimmedPrefix>(
-    prefix: P,
-    yieldTurn: () => Promise<void>,
-  ): AsyncGenerator<Records[P]> {
+  async *walk<P extends TrimmedPrefix>(prefix: P): AsyncGenerator<Records[P]> {
     let read = 0;
     for (const { value } of this.#deps.replica.scan(prefix)) {
       yield JSON.parse(value);
-      if (++read % trimScanBatchSize === 0) await yieldTurn();
+      if (++read % trimScanBatchSize === 0) await yieldToEventLoop();
     }
   }
 
@@ -288,14 +282,13 @@ export class BoxAccounting implements Accounting {
   async trim<P extends TrimmedPrefix>(
     prefix: P,
     stale: (record: Records[P], name: string, revision: number) => boolean,
-    yieldTurn: () => Promise<void>,
   ): Promise<number> {
     const old: Pick<KeyValue, "key" | "revision">[] = [];
     const { replica, booked = replica } = this.#deps;
     let checked = 0;
     for (const { key, value, revision } of booked.scan(prefix)) {
       if (stale(JSON.parse(value), key.slice(prefix.length), revision)) old.push({ key, revision });
-      if (++checked % trimScanBatchSize === 0) await yieldTurn();
+      if (++checked % trimScanBatchSize === 0) await yieldToEventLoop();
     }
     return this.#deleteRecords(old);
   }
@@ -304,13 +297,12 @@ export class BoxAccounting implements Accounting {
   async amend<P extends keyof AmendedRecords>(
     prefix: P,
     change: (record: AmendedRecords[P], name: string) => AmendedRecords[P] | undefined,
-    yieldTurn?: () => Promise<void>,
   ): Promise<number> {
     const { replica, booked = replica } = this.#deps;
     let amended = 0;
     let checked = 0;
     for (const { key } of booked.scan(prefix)) {
-      if (++checked % amendBatchSize === 0) await yieldTurn?.();
+      if (++checked % amendBatchSize === 0) await yieldToEventLoop();
       // A prefix without a final slash is the key of a single record.
       if (!prefix.endsWith("/") && key !== prefix) continue;
       const name = key.slice(prefix.length);

@@ -269,7 +269,6 @@ async function build(
           passphrase: async () => passphrase,
           newId,
           engine: restoreEngine,
-          yieldTurn: () => clock.sleep(0),
         }),
     },
     moneyMoved: money.moved,

@@ -28,7 +28,7 @@ export function findEntry(books: BooksFile, id: RowId): Entry | undefined {
 }
 
 /** Rows scanned before yielding to other work: about 10 ms if all of them match. */
-const rowsPerSlice = 500;
+const rowsPerSlice = 100;
 
 /** Yields the matching rows, and undefined after each slice so that the caller can pause for other work. */
 export function* searchEntries(

@@ -12,7 +12,6 @@ import {
 } from "../domain/ids.ts";
 import { listVat, paymentRateAt, type Vat } from "../domain/money/vat.ts";
 import type { PricesAndOrders } from "./charge-review.ts";
-import type { Clock } from "../runtime/clock.ts";
 import {
   BookReview,
   type Books,
@@ -88,7 +87,6 @@ export interface OpenLedger {
 }
 
 interface LedgerParts extends OpenLedger {
-  readonly clock: Clock;
   readonly accounting: Pick<Accounting, "query">;
   /**
    * The thread for reports: the first report of a large ledger takes a while, and lists must not wait for it.
@@ -100,7 +98,6 @@ export function createLedgerReader({
   books,
   keeper,
   verifier,
-  clock,
   accounting,
   reading,
   reporting,
@@ -111,7 +108,7 @@ export function createLedgerReader({
     profile: (price) => accounting.query({ name: "price", price }),
     orders: () => accounting.query({ name: "orders" }),
   };
-  const review = new BookReview({ books, rateAt, state, pause: () => clock.sleep(0) });
+  const review = new BookReview({ books, rateAt, state });
   return {
     follow: (listener) => keeper.follow(listener),
     dump: () => books.dumpShown(),

@@ -20,7 +20,7 @@ interface WaitingRow {
 /** The part of Accounting that is needed to copy waiting rows from the store into the ledger file. */
 export interface Outbox {
   readonly rowsWaiting: number;
-  outbox(batchSize: number, pause: () => Promise<void>): AsyncIterable<readonly WaitingRow[]>;
+  outbox(batchSize: number): AsyncIterable<readonly WaitingRow[]>;
   trimRows(rows: readonly WaitingRow[]): Promise<void>;
   follow(listener: (fact: { readonly kind: string }) => void): () => void;
 }
@@ -180,8 +180,8 @@ export class Keeper {
 
   /** Copies all rows waiting in the store to the ledger, one transaction per batch. */
   async #drain(): Promise<void> {
-    const { books, outbox, incarnation, clock } = this.#options;
-    for await (const rows of outbox.outbox(rowsPerTransaction, () => clock.sleep(0))) {
+    const { books, outbox, incarnation } = this.#options;
+    for await (const rows of outbox.outbox(rowsPerTransaction)) {
       const last = rows.at(-1);
       if (last === undefined) continue;
       books.append(

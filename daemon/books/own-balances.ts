@@ -3,6 +3,7 @@ import { ownPartOf, userLegOf } from "../domain/money/charge-funding.ts";
 import { type AccountId, type UserId, userAccount } from "../domain/ids.ts";
 import { type MoneyRow, movementOfRow } from "../domain/money/ledger.ts";
 import { totalAmount } from "../domain/sum.ts";
+import { yieldToEventLoop } from "../runtime/event-loop.ts";
 import type { StatementOptions } from "./queries.ts";
 
 /** A person's own money around one row; negative for a debt. */
@@ -26,13 +27,11 @@ function changeOfGrants(row: MoneyRow): number {
 
 export class OwnBalances {
   readonly #statement: ReadStatement;
-  readonly #pause: () => Promise<void>;
   /** Each person's granted money after row `n` of their account. */
   readonly #granted = new Map<UserId, { readonly n: number; readonly amount: number }>();
 
-  constructor(statement: ReadStatement, pause: () => Promise<void>) {
+  constructor(statement: ReadStatement) {
     this.#statement = statement;
-    this.#pause = pause;
   }
 
   /** Reads the ledger only if the account's previous row was not the last one asked for. */
@@ -50,7 +49,7 @@ export class OwnBalances {
     let granted = 0;
     let before = id;
     for (let unread = n - 1 - known.n; unread > 0; unread -= rowsPerRead) {
-      await this.#pause();
+      await yieldToEventLoop();
       for (const row of this.#statement(userAccount(user), {
         before,
         limit: Math.min(unread, rowsPerRead),

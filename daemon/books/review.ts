@@ -5,6 +5,7 @@ import { userLegOf } from "../domain/money/charge-funding.ts";
 import { creditCorrectionCommandId, type RowId, rowId, vatCorrectionCommandId } from "../domain/ids.ts";
 import { type AuditRow, isMoneyRow, isPosted, type MoneyRow, type Row } from "../domain/money/ledger.ts";
 import { vatRuleSet } from "../domain/money/vat.ts";
+import { yieldToEventLoop } from "../runtime/event-loop.ts";
 import { type ChargeBooks, ChargeReview, type PricesAndOrders, priceActs } from "./charge-review.ts";
 import type { BooksFile } from "./ledger-database.ts";
 import { OwnBalances } from "./own-balances.ts";
@@ -29,12 +30,10 @@ export interface ReviewParts {
   /** The VAT rate on payments at a given time, if the state still records it. */
   readonly rateAt: (at: number) => number | undefined;
   readonly state: PricesAndOrders;
-  /** Lets other work run. */
-  readonly pause: () => Promise<void>;
 }
 
 /** Rows scanned before yielding to other work: about 10 ms if all are payments. */
-const rowsPerSlice = 1_000;
+const rowsPerSlice = 200;
 
 /** Rows judged before yielding to other work. Each takes a few look-ups. */
 const verdictsPerSlice = 100;
@@ -75,9 +74,9 @@ export class BookReview {
   #running: Promise<void> | undefined;
 
   constructor(parts: ReviewParts) {
-    const { books, state, pause } = parts;
+    const { books, state } = parts;
     this.#parts = parts;
-    this.#balances = new OwnBalances(books.statement, pause);
+    this.#balances = new OwnBalances(books.statement);
     this.#vat = new VatReview((id) => books.entry(id));
     this.#writeOffs = new WriteOffReview((id) => books.entry(id));
     this.#charges = new ChargeReview(books, state);
@@ -97,7 +96,7 @@ export class BookReview {
     for (const mistake of this.#charges.mistakes(isCorrected)) {
       if (mistake) open.push(mistake);
       verdicts += 1;
-      if (verdicts % verdictsPerSlice === 0) await this.#parts.pause();
+      if (verdicts % verdictsPerSlice === 0) await yieldToEventLoop();
     }
     return [...open, ...this.#tills.mistakes].sort((a, b) => a.seq - b.seq);
   }
@@ -116,9 +115,9 @@ export class BookReview {
   }
 
   async *#slices(after: number): AsyncGenerator<{ last: number; rows: readonly NumberedRow[] }> {
-    const { books, pause } = this.#parts;
+    const { books } = this.#parts;
     for (let from = after; from < books.rows; ) {
-      if (from > after) await pause();
+      if (from > after) await yieldToEventLoop();
       const last = Math.min(from + rowsPerSlice, books.rows);
       const rows = books.rowsToReview(from, last, this.#vat.isActive);
       const mayBeginVat = !this.#vat.isActive && rows.some(({ row }) => isVatRule(row));

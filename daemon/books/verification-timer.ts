@@ -1,6 +1,7 @@
 // Verifies the ledger against the accounts, on a schedule and on request, and keeps the last result for
 // administrators. Concurrent requests share one run.
 import type { Clock } from "../runtime/clock.ts";
+import { yieldToEventLoop } from "../runtime/event-loop.ts";
 import { isFault } from "../runtime/faults.ts";
 import {
   type ComparedAccounting,
@@ -54,7 +55,7 @@ export class Verifier {
   async #verify(): Promise<Verification> {
     const pause = (rows: number): Promise<void> => {
       if (this.#running) this.#running.rows = rows;
-      return this.#clock.sleep(0);
+      return yieldToEventLoop();
     };
     // Let `run` assign `#running` first, so that the first slice can record its progress.
     await Promise.resolve();

@@ -9,6 +9,7 @@ import type { CopyPosition } from "../books/ledger-database.ts";
 import { defined } from "../domain/defined.ts";
 import type { Row } from "../domain/money/ledger.ts";
 import type { Clock } from "../runtime/clock.ts";
+import { yieldToEventLoop } from "../runtime/event-loop.ts";
 import { Fault } from "../runtime/faults.ts";
 import type { Log } from "../runtime/log.ts";
 import { keys } from "../state/keys.ts";
@@ -112,21 +113,21 @@ export class LedgerReplication {
       get rowsWaiting() {
         return behind();
       },
-      outbox: (batchSize, pause) => this.#outbox(batchSize, pause, after),
+      outbox: (batchSize) => this.#outbox(batchSize, after),
       // Do not delete the copied ledger rows from the store here, because other boxes may not have them yet.
       trimRows: async () => undefined,
       follow: (listener) => accounting.follow(listener),
     };
   }
 
-  async *#outbox(batchSize: number, pause: () => Promise<void>, after: () => number) {
+  async *#outbox(batchSize: number, after: () => number) {
     // Ledger rows cannot be copied from the outbox until this box's copy of the state has all the store keys
     // that its role needs. The ledger writer (`Keeper`) is notified once the copy has them.
     if (!this.#hasFullScope) return;
     for (let isComplete = false; !isComplete; ) {
       await this.complete();
       isComplete = true;
-      for await (const rows of this.#parts.accounting.outbox(batchSize, pause, after())) {
+      for await (const rows of this.#parts.accounting.outbox(batchSize, after())) {
         // Rows may be missing before this batch: the cluster may have removed them from the outbox before it
         // began to wait for this box to copy them. If so, fetch the missing ledger rows from another box and
         // start over.
@@ -229,7 +230,7 @@ export class LedgerReplication {
    * have diverged.
    */
   async #fetchMissingRows(): Promise<void> {
-    const { books, peers, voters, node, clock, log } = this.#parts;
+    const { books, peers, voters, node, log } = this.#parts;
     let lastError: unknown;
     for (const voter of voters().filter((name) => name !== node)) {
       try {
@@ -255,7 +256,7 @@ export class LedgerReplication {
         if (!(error instanceof StoreUnavailable)) throw error;
         lastError = error;
       }
-      await clock.sleep(0);
+      await yieldToEventLoop();
     }
     throw new Fault("store-unavailable", "no other box has the rows that are missing here", {
       retry: "later",
@@ -264,7 +265,7 @@ export class LedgerReplication {
   }
 
   async #appendFetchedRows(lines: AsyncGenerator<string>, header: TransferHeader): Promise<void> {
-    const { books, clock } = this.#parts;
+    const { books } = this.#parts;
     let rows: Row[] = [];
     // Only the last batch of fetched rows records which store revision the ledger has reached. Earlier
     // batches are stored with an empty store id (`incarnation`), which matches no store. If the transfer
@@ -272,7 +273,7 @@ export class LedgerReplication {
     const flush = async (upTo: CopyPosition): Promise<void> => {
       books.file.append(rows, upTo);
       rows = [];
-      await clock.sleep(0);
+      await yieldToEventLoop();
     };
     for await (const line of lines) {
       rows.push(JSON.parse(line) as Row);
@@ -286,7 +287,7 @@ export class LedgerReplication {
   }
 
   async *#streamRows(after: number): AsyncGenerator<string> {
-    const { books, clock } = this.#parts;
+    const { books } = this.#parts;
     const position = books.file.readCopyPosition() ?? { incarnation: "", revision: 0 };
     const { rows } = books;
     const hash = books.hashOf(after);
@@ -296,7 +297,7 @@ export class LedgerReplication {
     for (const row of books.wholeRowsAfter(after)) {
       if (lastSentSeq++ >= rows) return;
       yield `${JSON.stringify(row)}\n`;
-      if (lastSentSeq % rowsPerBatch === 0) await clock.sleep(0);
+      if (lastSentSeq % rowsPerBatch === 0) await yieldToEventLoop();
     }
   }
 }

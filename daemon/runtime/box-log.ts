@@ -26,8 +26,8 @@ export async function openBoxLog(data: string): Promise<BoxLog> {
       ...joinLogs([signIns, failures]),
       write: (line) => (parseLogLine(line)?.level === "info" ? signIns : failures).write(line),
     },
-    forget: async (isExpired, pause) => {
-      for (const files of all) await files.forget(isExpired, pause);
+    forget: async (isExpired) => {
+      for (const files of all) await files.forget(isExpired);
     },
   };
 }

@@ -11,6 +11,7 @@ import {
 } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { yieldToEventLoop } from "./event-loop.ts";
 import { makeDirectory } from "./files.ts";
 
 /** Maximum size of a log file. Small, because processing one blocks the event loop. */
@@ -66,10 +67,10 @@ export class LogFiles {
     return (await this.#lines(this.#numbers()[0] ?? this.#number))[0];
   }
 
-  /** Deletes the expired lines, awaiting `pause` before each file. */
-  async forget(isExpired: (line: string) => boolean, pause: () => Promise<void>): Promise<void> {
+  /** Deletes the expired lines. */
+  async forget(isExpired: (line: string) => boolean): Promise<void> {
     for (const number of this.#numbers()) {
-      await pause();
+      await yieldToEventLoop();
       const text = readFileSync(this.#path(number), "utf8");
       const lines = text.split("\n");
       const left = lines.filter((line) => line === "" || !isExpired(line));

@@ -4,7 +4,6 @@ import { assertSameCurrency, assertStoreNotLost, identifyBox, type MoneyMovement
 import { openEngine } from "../boxes/engine-start.ts";
 import type { BudgetOwner } from "../domain/limits/purse.ts";
 import { ProxyWatch } from "../runtime/proxy-watch.ts";
-import { yieldToEventLoop } from "../runtime/event-loop.ts";
 import { join } from "node:path";
 import about from "../../package.json" with { type: "json" };
 import { type Accounting, BoxAccounting } from "../accounting.ts";
@@ -129,8 +128,8 @@ export async function openCore(parts: CoreParts) {
     currency,
     zone: findPlaceZone({ accounting, role: engine.role, settings, sharedSettings }),
     accounting,
-    indexed: accounting.learnPeople(yieldToEventLoop),
-    books: createLedgerReader({ ...ledger, reporting, accounting, clock }),
+    indexed: accounting.learnPeople(),
+    books: createLedgerReader({ ...ledger, reporting, accounting }),
     cutOff: createCutOffStatus(access),
     secrets,
     time,

@@ -74,7 +74,7 @@ const unpaidRetentionMs = 30 * 24 * hourMs;
 export interface TrimmingParts {
   readonly accounting: Pick<BoxAccounting, "trim" | "query" | "execute">;
   readonly books: Pick<Books, "findCommand">;
-  readonly clock: Pick<Clock, "now" | "sleep">;
+  readonly clock: Pick<Clock, "now">;
   /** The store revision up to which every box of the cluster has copied rows into its ledger. */
   readonly allHave?: number;
   /**
@@ -93,22 +93,15 @@ export async function trimStore({
   isClockRight = true,
 }: TrimmingParts): Promise<{ receipts: number; locks: number; sessions: number }> {
   const now = clock.now();
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isOld = isOldAt(now);
   const receipts = await trimIdempotencyRecords({ accounting, books, clock, allHave, isClockRight });
-  const locks = await accounting.trim(
-    "/q/lock/",
-    ({ tries }) => tries.every((at) => isOld(at, failedAttemptRetentionMs)),
-    yieldTurn,
+  const locks = await accounting.trim("/q/lock/", ({ tries }) =>
+    tries.every((at) => isOld(at, failedAttemptRetentionMs)),
   );
   if (isClockRight) await trimQuotas({ accounting, clock });
-  const sessions = await accounting.trim(
-    "/q/session/",
-    (session) => isSessionExpired(session, now),
-    yieldTurn,
-  );
-  await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs, yieldTurn);
-  if (isClockRight) await accounting.trim("/q/noticed-address/", (each) => hasLapsed(each, now), yieldTurn);
+  const sessions = await accounting.trim("/q/session/", (session) => isSessionExpired(session, now));
+  await accounting.trim("/q/delegation/", ({ endsAt }) => now >= endsAt + delegationRetentionMs);
+  if (isClockRight) await accounting.trim("/q/noticed-address/", (each) => hasLapsed(each, now));
   if (isClockRight) await trimMoney({ accounting, clock });
   await trimPayments({ accounting, books, clock, allHave });
   await trimVisits({ accounting, clock });
@@ -149,7 +142,6 @@ async function trimIdempotencyRecords(parts: Required<TrimmingParts>): Promise<n
     "/k/receipt/",
     (record, id, revision) =>
       revision <= allHave && isOld(record.at, idempotencyRetentionMs) && isRedundant(record, id as CommandId),
-    () => clock.sleep(0),
   );
   const by = { kind: "box", name: "cleanup" } as const;
   for (let i = 0; i < withoutRow.length; i += recordingBatchSize) {
@@ -163,13 +155,12 @@ async function trimIdempotencyRecords(parts: Required<TrimmingParts>): Promise<n
 /** Deletes the queued mails that no box has sent in time, and forgets old incoming mails. */
 async function trimMails({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isUnsent = (order: MailOrder): boolean => isMailOrderOld(order, now);
-  for (const way of mailWays) await accounting.trim(`/q/mail-order/${way}/`, isUnsent, yieldTurn);
-  await accounting.trim("/q/mail-orders", (orders) => orders.every(isUnsent), yieldTurn);
+  for (const way of mailWays) await accounting.trim(`/q/mail-order/${way}/`, isUnsent);
+  await accounting.trim("/q/mail-orders", (orders) => orders.every(isUnsent));
   const isForgotten = ({ at }: ReceivedMail): boolean => isOldAt(now)(at, receivedMailRetentionMs);
-  await accounting.trim("/q/received-mail/", isForgotten, yieldTurn);
-  await accounting.trim("/q/received-mails", (mails) => Object.values(mails).every(isForgotten), yieldTurn);
+  await accounting.trim("/q/received-mail/", isForgotten);
+  await accounting.trim("/q/received-mails", (mails) => Object.values(mails).every(isForgotten));
 }
 
 /** Says whether this is an allowance of a quota that is old enough to be deleted once its account is gone. */
@@ -179,7 +170,6 @@ export const isOldQuotaAllowance = ({ account, at }: Allowance, now: number): bo
 /** Deletes the counters of quota periods that are over, and what was set aside for boxes in them. */
 async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const cutoffDay = dateAt(now - quotaRetentionMs, "UTC");
   const kept = new Set<AccountId>();
   // Keep the quota account of a past period while some of its pages are still reserved for a job or set aside
@@ -191,7 +181,7 @@ async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> 
     if (!isOver) kept.add(account.id);
     return isOver;
   };
-  await accounting.trim("/q/account/", isFormer, yieldTurn);
+  await accounting.trim("/q/account/", isFormer);
   const calendar = accounting.query({ name: "calendar" });
   const isFormerUsage = ({ periods, accounts }: QuotaUsage): boolean =>
     periods.year
@@ -199,25 +189,24 @@ async function trimQuotas({ accounting, clock }: TrimmingAccess): Promise<void> 
           (span) => !periods[span] || firstDayOfNextSpan(span, periods[span].first, calendar) < cutoffDay,
         )
       : !Object.values(accounts).some((id) => kept.has(id));
-  await accounting.trim("/q/usage/", isFormerUsage, yieldTurn);
+  await accounting.trim("/q/usage/", isFormerUsage);
   // Keep an allowance as long as its account exists, even when it is empty. The box subtracts everything it
   // has ever returned from the record's granted total, so it could not use a record that restarted at zero.
   const isOrphan = (allowance: Allowance): boolean =>
     isOldQuotaAllowance(allowance, now) && !kept.has(allowance.account);
-  await accounting.trim("/q/allowance/", isOrphan, yieldTurn);
+  await accounting.trim("/q/allowance/", isOrphan);
 }
 
 /** Deletes refund requests and print-room orders that ended some weeks ago. */
 async function trimMoney({ accounting, clock }: TrimmingAccess): Promise<void> {
   const isOld = isOldAt(clock.now());
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isErased = (id: UserId): boolean => accounting.query({ name: "user", id })?.erasedAt !== undefined;
   const isDecided = ({ decision, user }: RefundRequest): boolean =>
     (decision !== undefined && isOld(decision.at, unpaidRetentionMs)) || isErased(user);
-  await accounting.trim("/q/refund/", isDecided, yieldTurn);
+  await accounting.trim("/q/refund/", isDecided);
   const isOverOrder = (order: PrintRoomOrder): boolean =>
     !isOpenOrder(order) && (isOld(order.changedAt, unpaidRetentionMs) || isErased(order.user));
-  await accounting.trim("/q/order/", isOverOrder, yieldTurn);
+  await accounting.trim("/q/order/", isOverOrder);
 }
 
 /** Deletes online payments that have ended. A credited one is deleted only when every box's ledger has it. */
@@ -228,7 +217,6 @@ async function trimPayments({
   allHave,
 }: TrimmingAccess & Pick<Required<TrimmingParts>, "books" | "allHave">): Promise<void> {
   const isOld = isOldAt(clock.now());
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
   // Keep open and pending payments much longer. The provider has not confirmed how they ended (for example
   // after an old backup was restored), and must be asked before they are deleted.
   const retentionMs = (state: PaymentState): number =>
@@ -237,11 +225,7 @@ async function trimPayments({
       : state === "doubt"
         ? paidRetentionMs
         : unpaidRetentionMs;
-  await accounting.trim(
-    "/q/payment/",
-    ({ at, endedAt = at, state }) => isOld(endedAt, retentionMs(state)),
-    yieldTurn,
-  );
+  await accounting.trim("/q/payment/", ({ at, endedAt = at, state }) => isOld(endedAt, retentionMs(state)));
   const isInLedger = (payment: Payment): boolean => {
     const booked = readBookedPayment(payment.id, (commandId) => books.findCommand(commandId));
     if (
@@ -258,7 +242,6 @@ async function trimPayments({
     "/q/paid/",
     (payment, _name, revision) =>
       revision <= allHave && isOld(payment.reversedAt ?? payment.at, paidRetentionMs) && isInLedger(payment),
-    yieldTurn,
   );
 }
 
@@ -269,7 +252,6 @@ async function trimPayments({
 async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> {
   const now = clock.now();
   const isOld = isOldAt(now);
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const isOverVisit = ({ visit, closed, endsAt = now }: User): boolean =>
     visit !== undefined && closed && isOld(endsAt, paidRetentionMs);
   const isEmpty = ({ id, balance, granted, reserved, allowances }: Account): boolean => {
@@ -280,10 +262,9 @@ async function trimVisits({ accounting, clock }: TrimmingAccess): Promise<void> 
     const user = owner && accounting.query({ name: "user", id: owner });
     return user !== undefined && isOverVisit(user);
   };
-  await accounting.trim("/q/account/", isEmpty, yieldTurn);
+  await accounting.trim("/q/account/", isEmpty);
   await accounting.trim(
     "/q/user/",
     (user) => isOverVisit(user) && accounting.query({ name: "user-credit", user: user.id }) === undefined,
-    yieldTurn,
   );
 }

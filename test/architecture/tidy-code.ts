@@ -201,6 +201,18 @@ const deadlinesFromRuntime = createNodeRule(
   (node) => (readsProperty(node, "AbortSignal", "timeout") ? "calls AbortSignal.timeout" : undefined),
 );
 
+const turnsFromEventLoop = createNodeRule(
+  "turns-from-event-loop",
+  "Give way with yieldToEventLoop of daemon/runtime/event-loop.ts, which a release can pause.",
+  isInProduct,
+  (node) =>
+    ts.isCallExpression(node) &&
+    node.arguments[0]?.getText() === "0" &&
+    /\bsleep$/.test(node.expression.getText())
+      ? "sleeps for no time"
+      : undefined,
+);
+
 const environmentFromConfig = createNodeRule(
   "environment-from-config",
   "Only config/environment.ts reads settings from the environment: give it a place there, or pass the value as an argument.",
@@ -252,6 +264,7 @@ export const codeRules: readonly TidyRule[] = [
   keysFromRuntime,
   timersFromRuntime,
   deadlinesFromRuntime,
+  turnsFromEventLoop,
   environmentFromConfig,
   noRealClockInUnitTests,
 ];

@@ -129,6 +129,10 @@ const planted: Readonly<Record<string, { breaks: Files; keeps: Files; at?: strin
     },
     keeps: { "daemon/ipp-protocol/client.ts": `${header}export const signal = AbortSignal.any([]);\n` },
   },
+  "turns-from-event-loop": {
+    breaks: { "daemon/box.ts": `${header}await clock.sleep(0);\n` },
+    keeps: { "daemon/box.ts": `${header}await clock.sleep(100);\n` },
+  },
   "environment-from-config": {
     breaks: {
       "daemon/main.ts": `${header}const { env } = process;\nexport const data = env["QUOIN_DATA"];\n`,

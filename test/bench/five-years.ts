@@ -182,7 +182,7 @@ async function runUpkeep(data: string, store: EmbeddedStore, now: number): Promi
     replica,
     propose: (command) => executor.decided(command),
   });
-  const clock = { now: () => now, sleep: systemClock.sleep };
+  const clock = { now: () => now };
   await removeLeavers({ accounting, books, box, clock });
   const keeper = new Keeper({ books: books.file, outbox: accounting, incarnation, clock: systemClock, log });
   await keeper.settled();

@@ -69,7 +69,6 @@ export function reviewWorld(world: World): BookReview {
     books,
     state: pricesAndOrdersOf(world),
     rateAt: () => undefined,
-    pause: async () => {},
   });
 }
 

@@ -25,13 +25,14 @@ import {
 import type { RestoreView } from "./routes/restore.ts";
 import { revenueAccount, suspenseAccount } from "../../domain/ids.ts";
 import { totalAmount } from "../../domain/sum.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 
 export interface RestoreParts extends Pick<Core, "data" | "box" | "random"> {
   readonly config: { readonly box: { readonly name: string } };
   readonly accounting: Pick<Accounting, "query">;
   readonly books: Pick<Books, "rows" | "hashOf" | "rowsAfter">;
   readonly keeper: Pick<Keeper, "settled">;
-  readonly clock: Pick<Clock, "sleep" | "now" | "after">;
+  readonly clock: Pick<Clock, "now" | "after">;
   readonly log: Pick<Log, "warn">;
   /** Result of the last restore. */
   readonly restored: RestoreState;
@@ -225,7 +226,7 @@ async function summarizeLostRows(
   let since: number | undefined;
   let rowCount = 0;
   for (const row of parts.books.rowsAfter(continuesBackup ? rows : 0)) {
-    if (++rowCount % rowsPerBatch === 0) await parts.clock.sleep(0);
+    if (++rowCount % rowsPerBatch === 0) await yieldToEventLoop();
     if (outbox.has(row.id)) continue;
     since ??= row.at;
     lost.rows++;

@@ -7,6 +7,7 @@ import { defined } from "../../domain/defined.ts";
 import type { MoneyRow } from "../../domain/money/ledger.ts";
 import type { Call } from "../../http/handler.ts";
 import { userNameOf } from "../../http/person-names.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 import { foldForSearch, type Language } from "../../words/index.ts";
 import { describeMovementReason } from "./credit-breakdown-view.ts";
 import type { EntryView, entryRoutes } from "./routes/entries.ts";
@@ -53,7 +54,7 @@ export async function searchEntries(
   const found: EntryView[] = [];
   for (const entry of core.books.entries(ledgerQuery)) {
     if (signal.aborted) break;
-    if (entry === undefined) await core.clock.sleep(0);
+    if (entry === undefined) await yieldToEventLoop();
     else {
       const moved = Math.abs(entry.row.legs[0]?.amount ?? 0);
       if (moved < least || moved > most) continue;

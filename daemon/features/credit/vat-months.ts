@@ -4,6 +4,7 @@ import type { Core } from "../../core.ts";
 import type { MoneyRow } from "../../domain/money/ledger.ts";
 import { addVat, listVat, type VatTotal } from "../../domain/money/vat.ts";
 import { findDayStart } from "../../runtime/days.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 import type { VatMonthView } from "./routes/receipts.ts";
 
 const twoDigits = (n: number): string => String(n).padStart(2, "0");
@@ -23,7 +24,7 @@ function addRow(totals: Map<number, VatTotal>, row: MoneyRow, books: Core["books
  * left out.
  */
 export async function sumVatByMonth(
-  { accounting, books, clock, zone }: Core,
+  { accounting, books, zone }: Core,
   year: number,
   signal: AbortSignal,
 ): Promise<VatMonthView[]> {
@@ -35,7 +36,7 @@ export async function sumVatByMonth(
   const months = Array.from({ length: 12 }, () => new Map<number, VatTotal>());
   for (const entry of books.entries({ from: begins[0] ?? 0, to: begins[12] ?? 0 })) {
     if (signal.aborted) break;
-    if (entry === undefined) await clock.sleep(0);
+    if (entry === undefined) await yieldToEventLoop();
     else
       addRow(months[begins.findLastIndex((begin) => begin <= entry.row.at)] ?? new Map(), entry.row, books);
   }

@@ -29,7 +29,7 @@ import {
   parseAccountList,
 } from "./shared-accounts.ts";
 import type { ImportRecords } from "./undo-records.ts";
-import { finishInTurns } from "../../runtime/event-loop.ts";
+import { finishInTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
 
 export interface AccountImporterDeps extends Pick<Core, "clock" | "random" | "currency"> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
@@ -189,7 +189,7 @@ export class AccountImporter {
       found.push(...users.filter(({ closed }) => !closed));
       after = users.at(-1)?.id;
       if (users.length < userBatchSize) return found;
-      await this.#deps.clock.sleep(0);
+      await yieldToEventLoop();
     }
   }
 }

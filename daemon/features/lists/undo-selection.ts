@@ -1,10 +1,9 @@
 // Selects the steps of an import that are undone.
 import type { UserId } from "../../domain/ids.ts";
-import type { Clock } from "../../runtime/clock.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 import type { ImportRecord } from "./undo-records.ts";
 
 export interface PrintHistory {
-  readonly clock: Clock;
   /** Says whether a user has printed at or after a time, in ms since 1970. */
   readonly hasPrintedSince: (user: UserId, since: number) => boolean;
 }
@@ -17,7 +16,7 @@ const lookupsPerSlice = 200;
  * Their balance does not show a print that a budget, the establishment or a quota paid.
  */
 export async function spareWhoPrinted(
-  { clock, hasPrintedSince }: PrintHistory,
+  { hasPrintedSince }: PrintHistory,
   whole: ImportRecord,
   since: number,
 ): Promise<{ readonly record: ImportRecord; readonly printed: ReadonlySet<UserId> }> {
@@ -27,7 +26,7 @@ export async function spareWhoPrinted(
   const printed = new Set<UserId>();
   for (const [i, user] of [...people].entries()) {
     if (hasPrintedSince(user, since)) printed.add(user);
-    if ((i + 1) % lookupsPerSlice === 0) await clock.sleep(0);
+    if ((i + 1) % lookupsPerSlice === 0) await yieldToEventLoop();
   }
   const record = {
     ...whole,

@@ -9,6 +9,7 @@ import type { Payment } from "../../domain/money/payment.ts";
 import { badInput, isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
 import { userNameOf } from "../../http/person-names.ts";
 import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 import { openList } from "../../runtime/sheets/sheet-reader.ts";
 import { findUnused } from "../../runtime/sheets/unused.ts";
 import type { Language } from "../../words/index.ts";
@@ -57,7 +58,7 @@ async function findListedPayments(
   contract: ContractName,
   lines: readonly StatementLine[],
 ): Promise<ReadonlyMap<string, Payment>> {
-  const { accounting, payments, clock } = context;
+  const { accounting, payments } = context;
   // A payment also counts as this payment contract's in two other cases. It names no contract, as in older
   // ledger rows. Or it names a contract that no longer exists, which might have been set up again under
   // another name.
@@ -66,7 +67,7 @@ async function findListedPayments(
   const listed = new Map<string, Payment>();
   let statusRequests = 0;
   for (const [place, line] of lines.entries()) {
-    if (place % linesPerBatch === linesPerBatch - 1) await clock.sleep(0);
+    if (place % linesPerBatch === linesPerBatch - 1) await yieldToEventLoop();
     const payment = payments.records.find(line.payment as PaymentId);
     if (!payment || !isOurs(payment)) continue;
     const { id, user, state } = payment;
@@ -79,7 +80,7 @@ async function findListedPayments(
 
 /** Returns all credited payments that began on the same day as any payment in `credited`. */
 async function creditedOnSameDays(
-  { payments, clock, zone }: PaymentsContext,
+  { payments, zone }: PaymentsContext,
   credited: readonly Payment[],
 ): Promise<readonly Payment[]> {
   const days = new Map(credited.map(({ at }) => [dateAt(at, zone), at]));
@@ -90,7 +91,7 @@ async function creditedOnSameDays(
     searchedUntil = at + longestDayMs;
     for (const page of payments.records.credited(paymentPrefixAt(from), paymentPrefixAt(searchedUntil))) {
       for (const payment of page) if (days.has(dateAt(payment.at, zone))) found.set(payment.id, payment);
-      await clock.sleep(0);
+      await yieldToEventLoop();
     }
   }
   return [...found.values()];

@@ -57,51 +57,29 @@ export async function eraseFromState(
   accounting: Pick<BoxAccounting, "amend" | "addIfAbsent" | "query">,
   erased: ErasedPeople,
   undatedAt: number,
-  yieldTurn: () => Promise<void>,
 ): Promise<void> {
   const erase = createRecordEraser(erased, undatedAt);
-  const units = await eraseFromUnits(accounting, erased, undatedAt, yieldTurn);
-  await accounting.amend(
-    "/q/settings/",
-    (stored) => withoutErasedInSettings(stored, erased, undatedAt),
-    yieldTurn,
-  );
+  const units = await eraseFromUnits(accounting, erased, undatedAt);
+  await accounting.amend("/q/settings/", (stored) => withoutErasedInSettings(stored, erased, undatedAt));
   await accounting.amend("/q/large-acts", (acts) =>
     Object.fromEntries(Object.entries(acts).map(([id, act]) => [id, withoutErasedInAct(act, erased)])),
   );
   const isToErased = (order: MailOrder): boolean => "user" in order && erased.has(order.user, order.at);
   await accounting.amend("/q/mail-orders", (orders) => orders.filter((order) => !isToErased(order)));
   for (const way of mailWays)
-    await accounting.amend(
-      `/q/mail-order/${way}/`,
-      (order) => (isToErased(order) ? undefined : order),
-      yieldTurn,
-    );
+    await accounting.amend(`/q/mail-order/${way}/`, (order) => (isToErased(order) ? undefined : order));
   for (const prefix of ["/q/rules", "/q/rules-before/", "/q/rule-part/"] as const)
-    await accounting.amend(
-      prefix,
-      (book) => withoutErasedInRules(book, erased, book.at ?? undatedAt),
-      yieldTurn,
-    );
+    await accounting.amend(prefix, (book) => withoutErasedInRules(book, erased, book.at ?? undatedAt));
   // A job's `activity` is an activity's identifier, or else whatever was typed in the driver.
   const isTyped = (unit: string): boolean => !accounting.query({ name: "unit", kind: "activity", unit });
-  await accounting.amend(
-    "/q/job/",
-    (job) => (job.activity && isTyped(job.activity) ? erase(job, { activity: "label" }) : job),
-    yieldTurn,
+  await accounting.amend("/q/job/", (job) =>
+    job.activity && isTyped(job.activity) ? erase(job, { activity: "label" }) : job,
   );
-  const others = await accounting.amend(
-    "/q/",
-    (record, name) => withoutNames(record, `/q/${name}`, erase),
-    yieldTurn,
-  );
+  const others = await accounting.amend("/q/", (record, name) => withoutNames(record, `/q/${name}`, erase));
   // Every box then reads the titles of its printers and queues again.
   if (units + others > 0) await accounting.amend("/q/config", (count) => count + 1);
-  await accounting.amend(
-    "/k/receipt/",
-    (record, id) =>
-      isRequestOfErased(accounting, id, erased, record.at) ? undefined : withoutErasedRequest(record, erased),
-    yieldTurn,
+  await accounting.amend("/k/receipt/", (record, id) =>
+    isRequestOfErased(accounting, id, erased, record.at) ? undefined : withoutErasedRequest(record, erased),
   );
 }
 

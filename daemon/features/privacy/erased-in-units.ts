@@ -12,14 +12,13 @@ export async function eraseFromUnits(
   accounting: Pick<BoxAccounting, "amend" | "addIfAbsent" | "query">,
   erased: ErasedPeople,
   undatedAt: number,
-  yieldTurn: () => Promise<void>,
 ): Promise<number> {
   // A unit that exists only in its members' records needs a record of its own for the title.
   for (const kind of unitKinds)
     for await (const { unit } of inTurns(accounting.query({ name: "units", kind })))
       if (erased.isMentionedIn(unit.name, undatedAt, "label"))
         await accounting.addIfAbsent(keys.unit(kind, unit.name), withoutErased(unit, erased, undatedAt));
-  return accounting.amend("/q/unit/", (unit) => withoutErased(unit, erased, undatedAt), yieldTurn);
+  return accounting.amend("/q/unit/", (unit) => withoutErased(unit, erased, undatedAt));
 }
 
 /** A unit whose head was erased, and so its budget, is left without one. */

@@ -11,6 +11,7 @@ import type { Core } from "../../core.ts";
 import type { Erasure } from "../../domain/people/erasure.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { daysAfter, daysAgo } from "../../domain/people/personal-data-retention.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 import { isFault } from "../../runtime/faults.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import type { LogFiles } from "../../runtime/log-files.ts";
@@ -165,25 +166,22 @@ export class PrivacyUpkeep {
       const sender = isOwn ? { ...ended.job.sender, address: "" } : ended.job.sender;
       return erase({ ...ended, job: { ...ended.job, title, sender } }, { ...jobFields, activity: "label" });
     });
-    await this.#parts.logFiles.forget(
-      (raw) => {
-        const line = parseLogLine(raw);
-        if (line === undefined) return false;
-        return (
-          line.at < daysAgo(now, retention.log) ||
-          erased.isMentionedIn(line.event, line.at, "typed") ||
-          Object.values(line.facts).some((text) => erased.isMentionedIn(text, line.at, "record"))
-        );
-      },
-      () => clock.sleep(0),
-    );
+    await this.#parts.logFiles.forget((raw) => {
+      const line = parseLogLine(raw);
+      if (line === undefined) return false;
+      return (
+        line.at < daysAgo(now, retention.log) ||
+        erased.isMentionedIn(line.event, line.at, "typed") ||
+        Object.values(line.facts).some((text) => erased.isMentionedIn(text, line.at, "record"))
+      );
+    });
     const before = { formerData: daysAgo(now, retention.backups), imports: daysAgo(now, retention.titles) };
     const leftovers = await deleteLeftovers(data, before);
     await this.#parts.forgetJournal(before.formerData);
     const backups = await expireBackups(data, before.formerData);
     await this.#parts.forgetInFiles(fromAnyTime, undatedAt);
     if (this.#parts.mayTrim() && erasures.length > 0)
-      await eraseFromState(accounting, fromAnyTime, undatedAt, () => clock.sleep(0));
+      await eraseFromState(accounting, fromAnyTime, undatedAt);
     await this.#confirm(Math.max(0, ...erasures.map(({ at }) => at)));
     if (this.#parts.mayTrim()) {
       await accounting.amend("/q/message/", (messages) => {
@@ -221,7 +219,7 @@ export class PrivacyUpkeep {
       changed += books.file.deleteDue(first, first + rowsPerBatch - 1, (row) =>
         withoutDueData(row, due, mayHide),
       );
-      await clock.sleep(0);
+      await yieldToEventLoop();
     }
     for (let tries = 0; ; tries++) {
       try {

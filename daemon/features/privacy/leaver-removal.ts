@@ -15,6 +15,7 @@ import { isOpenOrder } from "../../domain/jobs/print-room-order.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Clock } from "../../runtime/clock.ts";
+import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 import { deriveUserId } from "../directories/index.ts";
 import { forEachConcurrently } from "../lists/index.ts";
 
@@ -22,7 +23,7 @@ interface LeaverParts {
   readonly accounting: Pick<BoxAccounting, "query" | "execute" | "outbox" | "trim">;
   readonly books: Pick<Books, "statement">;
   readonly box: BoxId;
-  readonly clock: Pick<Clock, "now" | "sleep">;
+  readonly clock: Pick<Clock, "now">;
 }
 
 /** Users or rows scanned before yielding to the event loop (about 10 ms). */
@@ -30,8 +31,7 @@ const scanBatchSize = 200;
 
 /** Removes the closed user accounts whose retention period is over, and returns how many were removed. */
 export async function removeLeavers(parts: LeaverParts): Promise<number> {
-  const { accounting, box, clock } = parts;
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
+  const { accounting, box } = parts;
   let removed = 0;
   await forEachConcurrently(await findLeavers(parts), async ({ id, sources = [] }) => {
     const linked = sources.map((source) => deriveUserId(source.name, source.id));
@@ -44,12 +44,12 @@ export async function removeLeavers(parts: LeaverParts): Promise<number> {
     if (!isRefusal(outcome) && outcome.removed) removed += 1;
   });
   const isGone = (id: UserId): boolean => accounting.query({ name: "user", id }) === undefined;
-  await accounting.trim("/q/token/", ({ user }) => isGone(user), yieldTurn);
-  await accounting.trim("/q/linked/", isGone, yieldTurn);
-  await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to), yieldTurn);
+  await accounting.trim("/q/token/", ({ user }) => isGone(user));
+  await accounting.trim("/q/linked/", isGone);
+  await accounting.trim("/q/delegation/", ({ from, to }) => isGone(from) || isGone(to));
   const isSpent = (lent: Allowance): boolean =>
     isUserAccount(lent.account) && outstandingAllowance(lent) === 0 && isGone(ownerOf(lent.account));
-  await accounting.trim("/q/allowance/", isSpent, yieldTurn);
+  await accounting.trim("/q/allowance/", isSpent);
   return removed;
 }
 
@@ -68,10 +68,10 @@ async function findLeavers({ accounting, books, box, clock }: LeaverParts): Prom
     found.push(...users.filter(isDue));
     after = users.at(-1)?.id;
     if (users.length < scanBatchSize || after === undefined) break;
-    await clock.sleep(0);
+    await yieldToEventLoop();
   }
   if (found.length === 0) return found;
-  const busy = await findBusyUsers(accounting, () => clock.sleep(0));
+  const busy = await findBusyUsers(accounting);
   const isFree = ({ id }: User): boolean =>
     !busy.has(id) && accounting.query({ name: "jobs", user: id }).length === 0;
   const hasNothing = ({ id }: User): boolean =>
@@ -98,10 +98,7 @@ const oldestContactTime = (accounting: LeaverParts["accounting"], box: BoxId): n
  * Finds the users who cannot be removed yet: those with an open order, payment or refund, or with a ledger
  * row that has not reached every box.
  */
-async function findBusyUsers(
-  accounting: LeaverParts["accounting"],
-  yieldTurn: () => Promise<void>,
-): Promise<ReadonlySet<UserId>> {
+async function findBusyUsers(accounting: LeaverParts["accounting"]): Promise<ReadonlySet<UserId>> {
   const busy = new Set<UserId>([
     ...accounting.query({ name: "orders" }).flatMap((order) => (isOpenOrder(order) ? [order.user] : [])),
     ...accounting.query({ name: "payments" }).map(({ user }) => user),
@@ -109,7 +106,7 @@ async function findBusyUsers(
       .query({ name: "refund-requests" })
       .flatMap(({ decision, user }) => (decision ? [] : [user])),
   ]);
-  for await (const rows of accounting.outbox(scanBatchSize, yieldTurn))
+  for await (const rows of accounting.outbox(scanBatchSize))
     for (const { row } of rows) if ("user" in row && row.user !== undefined) busy.add(row.user);
   return busy;
 }

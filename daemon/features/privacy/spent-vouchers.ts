@@ -6,7 +6,7 @@ import type { Clock } from "../../runtime/clock.ts";
 
 interface SpentVoucherParts {
   readonly accounting: Pick<BoxAccounting, "walk" | "trim">;
-  readonly clock: Pick<Clock, "now" | "sleep">;
+  readonly clock: Pick<Clock, "now">;
 }
 
 /** For this long, somebody who finds an old card is told that it was used or has expired. */
@@ -20,13 +20,12 @@ const isFromList = ({ id, imported }: VoucherBatch): boolean =>
   imported === true && !id.startsWith(visitBatchPrefix);
 
 export async function removeSpentVouchers({ accounting, clock }: SpentVoucherParts): Promise<void> {
-  const yieldTurn = (): Promise<void> => clock.sleep(0);
   const cutoff = daysAgo(clock.now(), spentRetentionDays);
   const spent = new Map<string, VoucherBatch>();
-  for await (const batch of accounting.walk("/q/voucher-batch/", yieldTurn))
+  for await (const batch of accounting.walk("/q/voucher-batch/"))
     if (batch.madeAt < cutoff && !isFromList(batch)) spent.set(batch.id, batch);
   if (spent.size === 0) return;
-  for await (const voucher of accounting.walk("/q/voucher/", yieldTurn)) {
+  for await (const voucher of accounting.walk("/q/voucher/")) {
     const batch = spent.get(voucher.batch);
     if (!batch) continue;
     const endedAt = voucher.usedAt ?? (batch.ended ? batch.madeAt : (voucher.endsAt ?? batch.endsAt));
@@ -34,6 +33,6 @@ export async function removeSpentVouchers({ accounting, clock }: SpentVoucherPar
   }
   if (spent.size === 0) return;
   // The batch goes last, so that the next run finishes what a crash has interrupted.
-  await accounting.trim("/q/voucher/", ({ batch }) => spent.has(batch), yieldTurn);
-  await accounting.trim("/q/voucher-batch/", ({ id }) => spent.has(id), yieldTurn);
+  await accounting.trim("/q/voucher/", ({ batch }) => spent.has(batch));
+  await accounting.trim("/q/voucher-batch/", ({ id }) => spent.has(id));
 }

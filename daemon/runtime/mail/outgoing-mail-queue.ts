@@ -2,9 +2,9 @@
 // and listed if it cannot be delivered.
 import { mkdir, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { setImmediate } from "node:timers/promises";
 import { minuteMs } from "../../domain/time-units.ts";
 import type { Clock } from "../clock.ts";
+import { yieldToEventLoop } from "../event-loop.ts";
 import { replaceFile } from "../files.ts";
 import type { Log } from "../log.ts";
 import { runEvery, type ScheduledTask } from "../periodic-tasks.ts";
@@ -188,7 +188,7 @@ export class Mailer {
         const mail = edit(pending);
         return mail === pending.mail ? pending : mail && { ...pending, mail };
       });
-      await setImmediate();
+      await yieldToEventLoop();
     }
   }
 

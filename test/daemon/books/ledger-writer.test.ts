@@ -43,7 +43,7 @@ const keeperOf = (
     get rowsWaiting() {
       return accounting.rowsWaiting;
     },
-    outbox: (atOnce, yieldTurn) => accounting.outbox(atOnce, yieldTurn),
+    outbox: (atOnce) => accounting.outbox(atOnce),
     trimRows: (rows) => accounting.trimRows(rows),
     follow: (listener) => accounting.follow(listener),
     ...bend.outbox,
@@ -186,9 +186,9 @@ describe("the ledger writer", () => {
     let looks = 0;
     const keeper = keeperOf(place, {
       outbox: {
-        outbox: (atOnce, _breathe) => {
+        outbox: (atOnce) => {
           looks++;
-          return place.accounting.outbox(atOnce, async () => undefined);
+          return place.accounting.outbox(atOnce);
         },
       },
       books: {

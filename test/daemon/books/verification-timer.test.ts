@@ -11,6 +11,7 @@ import { Fault } from "../../../daemon/runtime/faults.ts";
 import type { Log } from "../../../daemon/runtime/log.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { incarnation, openBooksFixture } from "./books-fixture.ts";
+import { readEachTurn } from "../runtime/turns-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-verifier-"));
 after(() => rmSync(root, { recursive: true }));
@@ -59,20 +60,13 @@ test("ledger verification reports progress, and concurrent callers share one run
     log,
   });
   await keeper.settled();
-  const seen: (number | undefined)[] = [];
-  const watched = {
-    ...systemClock,
-    sleep: (ms: number): Promise<void> => {
-      seen.push(verifier.running?.rows);
-      return systemClock.sleep(ms);
-    },
-  };
-  const verifier: Verifier = new Verifier(place.books, place.accounting, watched);
+  const verifier: Verifier = new Verifier(place.books, place.accounting, systemClock);
   assert.equal(verifier.running, undefined);
   const first = verifier.run();
   assert.deepEqual(verifier.running, { rows: 0, of: place.books.rows });
   const second = verifier.run();
   assert.equal(first, second);
+  const seen = await readEachTurn(first, () => verifier.running?.rows);
   assert.deepEqual(await second, { ok: true, rows: place.books.rows });
   assert.equal(verifier.running, undefined);
   assert.deepEqual(seen.slice(0, 2), [50, 100]);

@@ -84,9 +84,6 @@ test("a flood of failed sign-ins does not push other entries out of the log", as
   log.general.write(lineOf(30, 50, "stopping"));
   assert.deepEqual(await listMessages(), ["stopping", ...Array(31).fill("wrong try"), "signed in", "ready"]);
   assert.match((await log.oldest()) ?? "", /ready/);
-  await log.forget(
-    (line) => !line.includes("stopping"),
-    async () => undefined,
-  );
+  await log.forget((line) => !line.includes("stopping"));
   assert.deepEqual(await listMessages(), ["stopping"]);
 });

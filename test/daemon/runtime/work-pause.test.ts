@@ -1,7 +1,7 @@
 // Tests that long work waits for a release, and that no number of releases starves it.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { maxPauseMs, WorkPause } from "../../../daemon/runtime/work-pause.ts";
+import { maxOwedMs, maxPauseMs, WorkPause } from "../../../daemon/runtime/work-pause.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 
 /** Returns how long work has to wait on the test's clock. */
@@ -20,17 +20,30 @@ test("background work waits while a pause is in force, and runs without delay ot
   assert.equal(await measureWait(clock, pause), 20);
 });
 
-test("a pause of background work ends at a time limit, and the work then runs equally long before it can be paused again", async () => {
+test("a pause ends at a time limit, and neither a later release nor an earlier one changes its end", async () => {
   const clock = new ManualClock();
   const pause = new WorkPause(clock);
   const endFirst = pause.begin();
   clock.after(50, () => pause.begin());
   assert.equal(await measureWait(clock, pause), maxPauseMs);
-  clock.advance(maxPauseMs - 1);
-  pause.begin();
-  assert.equal(await measureWait(clock, pause), 0);
-  clock.advance(1);
   pause.begin();
   endFirst();
   assert.equal(await measureWait(clock, pause), maxPauseMs);
+});
+
+test("each of a row of releases has its pause, and an endless row leaves background work half of the time", async () => {
+  const clock = new ManualClock();
+  const pause = new WorkPause(clock);
+  clock.advance(60_000); // a quiet minute earns no longer row
+  const start = clock.monotonic();
+  const waits: number[] = [];
+  while (clock.monotonic() - start < 10_000) {
+    pause.begin();
+    waits.push(await measureWait(clock, pause));
+    clock.advance(1);
+  }
+  assert.equal(waits.indexOf(0), 1 + maxOwedMs / maxPauseMs);
+  const pausedMs = waits.reduce((sum, ms) => sum + ms);
+  const workedMs = waits.length;
+  assert.ok(pausedMs - workedMs <= maxOwedMs + maxPauseMs, `paused ${pausedMs} ms, worked ${workedMs} ms`);
 });

@@ -33,6 +33,7 @@ import type { Command } from "../../../daemon/state/commands.ts";
 import { ManualClock } from "../../fakes/clock.ts";
 import { partial } from "../../fakes/partial.ts";
 import { ann, type BooksFixture, incarnation, openBooksFixture } from "../books/books-fixture.ts";
+import { readEachTurn } from "../runtime/turns-fixture.ts";
 
 const root = mkdtempSync(join(tmpdir(), "quoin-trimming-"));
 after(() => rmSync(root, { recursive: true }));
@@ -69,8 +70,7 @@ const countIdempotencyRecords = async ({ store }: BooksFixture): Promise<number>
 const balance = ({ accounting }: BooksFixture): number | undefined =>
   accounting.query({ name: "user-credit", user: ann })?.balance;
 
-const trimAt = (place: BooksFixture, at: number) =>
-  trimStore({ ...place, clock: { now: () => at, sleep: async () => {} } });
+const trimAt = (place: BooksFixture, at: number) => trimStore({ ...place, clock: { now: () => at } });
 
 describe("idempotency records", () => {
   test("a top-up repeated after its idempotency record expired is credited once, even if its ledger row was anonymised", async () => {
@@ -322,19 +322,17 @@ test("the cleanup of expired records yields to other work every thousand records
     const compares = keys.map((key) => ({ key, revision: 0 }));
     await place.store.commit({ compares, writes: keys.map((key) => ({ key, value: receipt(start) })) });
   }
-  let turns = 0;
   let looked = 0;
   const findCommand = () => {
     looked++;
     return [];
   };
-  const clock = { now: () => start + 25 * hour, sleep: async () => void turns++ };
-  assert.deepEqual(await trimStore({ accounting: place.accounting, books: { findCommand }, clock }), {
-    receipts: 0,
-    locks: 0,
-    sessions: 0,
-  });
-  assert.deepEqual([turns, looked], [2, 2_500]);
+  const clock = { now: () => start + 25 * hour };
+  const parts = { accounting: place.accounting, books: { findCommand }, clock };
+  const trimming = Promise.resolve(parts).then(trimStore); // begins once the turns are watched
+  assert.deepEqual(await readEachTurn(trimming, () => looked), [1_000, 2_000]);
+  assert.equal(looked, 2_500);
+  assert.deepEqual(await trimming, { receipts: 0, locks: 0, sessions: 0 });
   await place.close();
 });
 
@@ -345,7 +343,7 @@ test("cleanup deletes no finished orders or refund requests while the box's cloc
       trim: async (prefix: string) => trimmed.push(prefix),
       query: () => undefined,
     });
-    const clock = { now: () => 0, sleep: async () => {} };
+    const clock = { now: () => 0 };
     await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
     return trimmed.filter((prefix) => prefix === "/q/order/" || prefix === "/q/refund/");
   };
@@ -369,7 +367,7 @@ test("a clock that is known to be years ahead resets no quota", async () => {
       },
       query: () => undefined,
     });
-    const clock = { now: () => Date.UTC(2040, 0, 1), sleep: async () => {} };
+    const clock = { now: () => Date.UTC(2040, 0, 1) };
     await trimStore({ accounting, books: { findCommand: () => [] }, clock, isClockRight });
     return deleted;
   };
@@ -385,7 +383,7 @@ describe("stored results of commands that write no ledger row", () => {
       row.kind === "audit" && row.act !== "user added" ? [row.act] : [],
     );
   const trimAfter = async (place: BooksFixture, days: number, more = {}): Promise<number> => {
-    const clock = { now: () => start + days * day, sleep: async () => {} };
+    const clock = { now: () => start + days * day };
     return (await trimStore({ ...place, clock, ...more })).receipts;
   };
 

@@ -41,7 +41,7 @@ async function trim(t: TestContext, ...records: (readonly [string, object])[]): 
   await trimStore({
     accounting,
     books: { findCommand: () => [] },
-    clock: { now: () => now, sleep: async () => {} },
+    clock: { now: () => now },
   });
   return [...stored.keys()];
 }

@@ -28,6 +28,7 @@ import {
 } from "./first-box.ts";
 import { BackupReader } from "./reader.ts";
 import { withDistinctNames } from "../../../domain/boxes/box-names.ts";
+import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 
 /** A summary of an unpacked backup. */
 export interface PreparedBackup {
@@ -73,8 +74,6 @@ export interface PrepareParts<Store extends RestoredStore> {
   readonly incarnation: string;
   readonly engine: RestoreEngine<Store>;
   readonly here: RestoredBox;
-  /** Yields to the event loop. */
-  readonly yieldTurn: () => Promise<void>;
 }
 
 const batchSize = 1_000;
@@ -128,7 +127,7 @@ async function readIdentity(backup: BackupReader, into: string): Promise<string[
 }
 
 async function readState<Store extends RestoredStore>(backup: BackupReader, parts: PrepareParts<Store>) {
-  const { into, incarnation, engine, yieldTurn, here } = parts;
+  const { into, incarnation, engine, here } = parts;
   const store = await engine.create(join(into, "store"));
   try {
     const { keys } = await engine.load(store, backup.section("state"));
@@ -156,7 +155,7 @@ async function readState<Store extends RestoredStore>(backup: BackupReader, part
       ({ value }) => JSON.parse(titles.openIn(value)) as OutboxRow,
     );
     return {
-      ...(await summarizeUsers(store, yieldTurn)),
+      ...(await summarizeUsers(store)),
       keys,
       ...identity,
       currency: meta.currency,
@@ -197,19 +196,19 @@ async function chooseIdentity(
   };
 }
 
-async function summarizeUsers(store: RestoredStore, yieldTurn: () => Promise<void>) {
+async function summarizeUsers(store: RestoredStore) {
   let users = 0;
   let credit = 0;
   let hasAdministrator = false;
   let scanned = 0;
   for (const user of recordsOf<User>(store, "/q/user/")) {
-    if (++scanned % batchSize === 0) await yieldTurn();
+    if (++scanned % batchSize === 0) await yieldToEventLoop();
     if (user.closed) continue;
     users++;
     hasAdministrator ||= isAdministrator(user) && user.password !== undefined;
   }
   for (const { balance } of recordsOf<Account>(store, "/q/account/user.")) {
-    if (++scanned % batchSize === 0) await yieldTurn();
+    if (++scanned % batchSize === 0) await yieldToEventLoop();
     credit += balance;
   }
   return { users, credit, hasAdministrator };
@@ -232,7 +231,7 @@ interface RestoredRows {
 
 async function readBooks<Store extends RestoredStore>(
   backup: BackupReader,
-  { into, incarnation, yieldTurn }: PrepareParts<Store>,
+  { into, incarnation }: PrepareParts<Store>,
   { waiting, salts }: RestoredRows,
 ) {
   const books = openBooks(join(into, "books.sqlite"), { salts });
@@ -242,7 +241,7 @@ async function readBooks<Store extends RestoredStore>(
     const rows: Row[] = [];
     const append = async (): Promise<void> => {
       books.file.append(rows.splice(0), { incarnation, revision: 0 });
-      await yieldTurn();
+      await yieldToEventLoop();
     };
     for await (const line of backup.section("books")) {
       const { seq: _seq, hash, ...row } = JSON.parse(line);
@@ -253,7 +252,7 @@ async function readBooks<Store extends RestoredStore>(
     }
     await append();
     await backup.end(books.rows);
-    await verifyLedger(backup, books, yieldTurn);
+    await verifyLedger(backup, books);
     const { rows: rowCount } = books;
     rows.push(...sortInAccountOrder(waiting));
     await append();
@@ -263,11 +262,7 @@ async function readBooks<Store extends RestoredStore>(
   }
 }
 
-async function verifyLedger(
-  backup: BackupReader,
-  books: Books,
-  yieldTurn: () => Promise<void>,
-): Promise<void> {
-  const { verdict } = await books.verifyGently(yieldTurn);
+async function verifyLedger(backup: BackupReader, books: Books): Promise<void> {
+  const { verdict } = await books.verifyGently(yieldToEventLoop);
   if (!verdict.ok) throw backup.damaged(verdict.sentence);
 }

@@ -59,7 +59,6 @@ export async function restoreBox<Store extends RestoredStore>(
       file,
       ...parts,
       passphrase,
-      yieldTurn: async () => undefined,
     });
     const { places, box, keys, rows, authority, awaited, replaces, lastAt, about } = prepared;
     if (authority !== undefined && known !== undefined && known.toUpperCase() !== authority) {

@@ -7,7 +7,7 @@ import type { Actor } from "../../../domain/money/ledger.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { assignCopierCodes, copierCodeOf } from "../../../printing/printers/copier-codes.ts";
-import { mapInTurns } from "../../../runtime/event-loop.ts";
+import { mapInTurns, yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { escapeCsvCell } from "../../../runtime/sheets/csv-cell.ts";
 import type { CopierPoint } from "../copier-controller.ts";
 import type { CopierCodeUser } from "./maker-interface.ts";
@@ -16,8 +16,8 @@ import { findCodeMaker } from "./registry.ts";
 const usersPerBatch = 100;
 
 /** Yields all users in batches, regardless of the caller's scope. */
-export async function* userBatches({ accounting, clock }: Core): AsyncIterable<readonly User[]> {
-  for (let after: UserId | undefined; ; await clock.sleep(0)) {
+export async function* userBatches({ accounting }: Core): AsyncIterable<readonly User[]> {
+  for (let after: UserId | undefined; ; await yieldToEventLoop()) {
     const users = accounting.query({ name: "users-after", limit: usersPerBatch, ...defined({ after }) });
     yield users;
     after = users.at(-1)?.id;

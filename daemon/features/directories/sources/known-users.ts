@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import type { Accounting } from "../../../accounting.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { SourceName, UserId } from "../../../domain/ids.ts";
-import type { Clock } from "../../../runtime/clock.ts";
+import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { FoundPerson } from "./source-person.ts";
 import { SourceUnits } from "./source-units.ts";
@@ -22,7 +22,7 @@ const usersPerYield = 200;
  * has for them. Also collects the groups, departments and activities that the source put them in.
  */
 export async function loadKnownUsers(
-  { accounting, clock }: { readonly accounting: Pick<Accounting, "query">; readonly clock: Clock },
+  { accounting }: { readonly accounting: Pick<Accounting, "query"> },
   source: SourceName,
 ): Promise<KnownUsers> {
   const known = new Map<string, KnownPerson>();
@@ -46,7 +46,7 @@ export async function loadKnownUsers(
     }
     after = users.at(-1)?.id;
     if (users.length < usersPerYield || after === undefined) return { known, units };
-    await clock.sleep(0);
+    await yieldToEventLoop();
   }
 }
 

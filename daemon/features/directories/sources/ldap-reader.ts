@@ -3,6 +3,7 @@
 import { AndFilter, type Client, type Entry, type Filter } from "ldapts";
 import { isDirectoryLogin } from "../../../domain/people/login.ts";
 import type { Clock } from "../../../runtime/clock.ts";
+import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import type { UnusedParts } from "../../../runtime/sheets/unused.ts";
 import { withAliases } from "./ldap-aliases.ts";
 import { connectToDirectory, peopleFilter } from "./ldap-connection.ts";
@@ -102,7 +103,7 @@ async function* readServer(
       for (const { dn } of entries) given.add(dn);
       for (let from = 0; from < entries.length; from += entriesPerYield) {
         yield entries.slice(from, from + entriesPerYield).map(toPerson);
-        await clock.sleep(0);
+        await yieldToEventLoop();
       }
     }
     return { marker: toMarker(facts, newest, surroundings), titles };

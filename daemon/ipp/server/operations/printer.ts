@@ -6,6 +6,7 @@ import { group, numberOf, textOf, textsOf } from "../../../ipp-protocol/build.ts
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../../ipp-protocol/message.ts";
 import { trustsNamesFrom } from "../../../printing/jobs/job-sender.ts";
+import { yieldToEventLoop } from "../../../runtime/event-loop.ts";
 import { baseUriOf } from "../job-attributes.ts";
 import { capabilityAttributes } from "../printer/capability-attributes.ts";
 import type { PrinterAttribute, PrinterSubject } from "../printer/attribute-types.ts";
@@ -71,7 +72,7 @@ export async function getPrinters(call: Call, context: IppContext): Promise<IppR
   const groups: Group[] = [];
   for (const queue of queues.slice(0, numberOf(call.operation, "limit"))) {
     groups.push(buildPrinterGroup(call, context, queue));
-    await context.clock.sleep(0); // yield to other requests: describing 300 queues takes half a second
+    await yieldToEventLoop(); // yield to other requests: describing 300 queues takes half a second
   }
   return okResponse(...groups);
 }

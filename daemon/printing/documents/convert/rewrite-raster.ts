@@ -9,6 +9,7 @@ import {
 } from "../../../domain/printers/raster.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import type { Clock } from "../../../runtime/clock.ts";
+import { waitForNextTurn } from "../../../runtime/event-loop.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { inspectDefaults } from "../inspect/inspection-limits.ts";
 import { createPwgDecoder } from "../inspect/pwg.ts";
@@ -72,7 +73,7 @@ export async function* rewriteRaster(
       if (!decoder.push(chunk.subarray(at, at + pieceBytes))) throw engineFault("the raster cannot be read");
       if (clock.monotonic() - yieldedAt < maxBusyMs) continue;
       yield* writer.output.splice(0);
-      await clock.sleep(0);
+      await waitForNextTurn();
       signal.throwIfAborted();
       yieldedAt = clock.monotonic();
     }

@@ -24,6 +24,7 @@ import { operator as by } from "../../state/school.ts";
 import { World } from "../../state/world.ts";
 import { findArchiveSpan } from "../../../../daemon/books/queries.ts";
 import { needs } from "../../../setup/tools.ts";
+import { readEachTurn } from "../../runtime/turns-fixture.ts";
 
 const at = Date.UTC(2025, 5, 10);
 const base = { at, by, box: "box-1" };
@@ -133,8 +134,8 @@ function booksWith(t: TestContext, rows: readonly object[]): { books: Books; fol
   return { books, folder };
 }
 
-const reviewOf = (books: Books, pause = async (): Promise<void> => {}): BookReview =>
-  new BookReview({ books, state: pricesAndOrdersOf(new World()), rateAt: () => 55, pause });
+const reviewOf = (books: Books): BookReview =>
+  new BookReview({ books, state: pricesAndOrdersOf(new World()), rateAt: () => 55 });
 
 test("a year's accounting archive with faulty receipts passes verification once a later ledger entry corrects them", {
   skip: needs("python3"),
@@ -208,11 +209,10 @@ test("the ledger check reports a missing till entry and a wrong till closing, an
     tillPaymentRow(3, "desk-2", 1),
     closed,
   ]);
-  let pauses = 0;
-  const review = reviewOf(books, async () => {
-    pauses += 1;
-  });
-  await review.mistakes();
+  const review = reviewOf(books);
+  const countTurns = async () => (await readEachTurn(review.mistakes(), () => 1)).length;
+  assert.ok((await countTurns()) > 10);
+  assert.equal(await countTurns(), 0);
   assert.deepEqual(
     (await review.mistakes()).map((mistake) => [mistake.kind, buildBookCorrection(mistake)]),
     [
@@ -220,5 +220,4 @@ test("the ledger check reports a missing till entry and a wrong till closing, an
       ["closing-wrong", undefined],
     ],
   );
-  assert.equal(pauses, 2);
 });

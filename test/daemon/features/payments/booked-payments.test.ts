@@ -72,7 +72,7 @@ async function openSite(t: TestContext, count = 1) {
     });
   }
   const records = new PaymentRecords(place);
-  const trim = () => trimStore({ ...place, clock: { now: () => start + yearMs, sleep: async () => {} } });
+  const trim = () => trimStore({ ...place, clock: { now: () => start + yearMs } });
   return {
     ...place,
     records,

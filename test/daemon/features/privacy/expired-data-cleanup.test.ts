@@ -129,7 +129,7 @@ async function withZoe(name: string): Promise<
         isClockRight: () => isClockRight,
         forgetJournal: async () => undefined,
         rewriteState: () => place.store.rewrite(),
-        clock: { now: () => now, sleep: async () => undefined } as unknown as Clock,
+        clock: { now: () => now } as unknown as Clock,
       }).run(),
   };
 }
@@ -150,7 +150,7 @@ test("erasure removes a person's names from state, ledger and log, but keeps tot
   assert.deepEqual(findFilesContaining(data, "Quartz"), []);
   // Advance the clock by a day. The records that keep a command from running twice (idempotency records) last
   // that long, and they contain the reason that the operator typed.
-  const clock = { now: () => start + 25 * 60 * 60_000, sleep: async () => undefined };
+  const clock = { now: () => start + 25 * 60 * 60_000 };
   await trimStore({ accounting, books, clock });
   await place.upkeepAt(start + 3 * day);
   for (const word of ["zoe.quartz", "Zoé", "Quartz", "zoe@school.example"])

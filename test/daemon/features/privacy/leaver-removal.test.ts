@@ -62,7 +62,7 @@ async function openSchool(name: string) {
     await keeper.settled();
     await keeper.close();
   };
-  const clock = { now: () => start + passed, sleep: async () => undefined };
+  const clock = { now: () => start + passed };
   let run = 0;
   const read = async (login = "zoe", cards = [{ index: "1.card" }]): Promise<UserId> => {
     const counts = { read: 1, added: 0, changed: 1, left: 0, refused: 0 };

@@ -41,7 +41,7 @@ test("a voucher batch is deleted a year after its last voucher was usable, unles
       return stale.size;
     },
   });
-  await removeSpentVouchers({ accounting, clock: { now: () => now, sleep: async () => {} } });
+  await removeSpentVouchers({ accounting, clock: { now: () => now } });
   const kept = Object.keys(batches).slice(4);
   assert.deepEqual(
     records["/q/voucher-batch/"]?.map(({ id }) => id),

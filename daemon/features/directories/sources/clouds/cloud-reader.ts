@@ -3,6 +3,7 @@
 
 import { minuteMs } from "../../../../domain/time-units.ts";
 import { CloudError } from "../../../../runtime/clouds/cloud-problem.ts";
+import { yieldToEventLoop } from "../../../../runtime/event-loop.ts";
 import type { DirectorySample, ReadEnd, ReadPage } from "../ldap-reader.ts";
 import { type CheckedPerson, groupName, type PersonProblem } from "../source-person.ts";
 import type { SourceProblem } from "../source-problem.ts";
@@ -97,7 +98,7 @@ async function* readPeople(
   attributes: readonly string[],
   onAttributes?: (attributes: Attributes) => void,
 ): AsyncGenerator<ReadPage, void> {
-  const { options, known, source, clock, findUser } = parts;
+  const { options, known, source, findUser } = parts;
   const groups = new CloudGroups(options);
   if (needsGroups(options)) await directory.readGroups(groups);
   const choice = new PeopleChoice(options, groups);
@@ -133,7 +134,7 @@ async function* readPeople(
       if (listed.size % accountsPerYield > 0) continue;
       yield page;
       page = [];
-      await clock.sleep(0);
+      await yieldToEventLoop();
     }
   }
   choice.assertUnitsSeen();
@@ -150,7 +151,7 @@ async function* readPeople(
   for (const person of logins.assignWaiting()) {
     if (page.push(person) < accountsPerYield) continue;
     yield page.splice(0);
-    await clock.sleep(0);
+    await yieldToEventLoop();
   }
   yield page;
   yield directory.listDoubts().flatMap(([id, why]) => {

@@ -132,7 +132,7 @@ export async function setUp(t: TestContext, preset: CloudPreset) {
   const pauses: number[] = [];
   const clock: Clock = {
     ...systemClock,
-    sleep: (ms) => (ms > 0 && pauses.push(ms) ? Promise.resolve() : systemClock.sleep(0)),
+    sleep: async (ms) => void pauses.push(ms),
   };
   const gateway: Gateway = { asked: [] };
   const runs = new SourceRuns({
