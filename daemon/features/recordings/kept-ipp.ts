@@ -29,7 +29,7 @@ const wordFields = matchAny("class type unit name colorantname");
 
 const paperName = /^([a-z]+)_(.+)_([\d.]{1,8}x[\d.]{1,8}(?:mm|in))(.*)$/;
 const standardPapers = matchAny("iso na jis jpn prc roc asme");
-/** The sizes of PWG 5101.1 that the vocabulary lacks. A site can put any other word behind a standard's prefix. */
+/** Paper names of PWG 5101.1. Any other word after a prefix such as `iso_` may be a site's own, and is hidden. */
 const standardSizes =
   matchAny(`(2|s?r)?[abc]\\d\\d?([cx]\\d)?(-tab)? \\d\\d?k(-\\d{3}x\\d{3})? (chou|kaku|you|number-)\\d\\d?
   arch-[a-e] super-[ab] (eur-)?edp fanfold-(eur|us) govt-(legal|letter) index-4x6-ext photo-2l wide-format

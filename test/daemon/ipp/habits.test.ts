@@ -21,7 +21,6 @@ import {
 } from "../../../daemon/ipp-protocol/build.ts";
 import { operations, statuses } from "../../../daemon/ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../daemon/ipp-protocol/message.ts";
-import { systemClock } from "../../../daemon/runtime/clock.ts";
 import { fullCapabilities } from "./full-capabilities.ts";
 import { jobIdOf, MemoryService, pdf, sendIpp, startIppServer } from "./ipp-client.ts";
 
@@ -215,7 +214,7 @@ test("listing many queues yields to other work between them", async (context) =>
   let callCount = 0;
   service.conditions = (queue) => {
     callCount++;
-    void systemClock.sleep(0).then(() => others.add(callCount));
+    setImmediate(() => others.add(callCount));
     return conditions(queue);
   };
   const { message } = await sendIpp(port, { code: operations.cupsGetPrinters });

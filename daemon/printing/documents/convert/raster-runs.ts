@@ -48,7 +48,7 @@ export class RunCopier implements CodeSink {
   }
 }
 
-/** Does the same with each line mirrored. */
+/** Passes on the coded lines like `RunCopier`, but with the pixels of each line from right to left. */
 export class RunMirror implements PixelSink {
   readonly #page: RasterPage;
   readonly #lines: CodedLineSink;

@@ -10,14 +10,14 @@ import { flatTree, pdfBytes, stream } from "../../../../fixtures/pdf-bytes.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { quietLog } from "./inspection-fixture.ts";
 
-// So long a timeout asks for more processor time than an inspector may give to poppler.
+// Poppler must start even when the timeout exceeds the processor time that the inspector itself has left.
 const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { timeoutMs: 600_000 } });
 after(() => inspection.close());
 
 const describePicture = (side: number, filter: string): string =>
   `/Subtype /Image /Width ${side} /Height ${side} /BitsPerComponent 8 /ColorSpace /DeviceRGB /Filter ${filter}`;
 
-/** Only the JPEG's header states its kind and size. The PDF calls it small. */
+/** Builds a JPEG whose own header says `side` pixels square, while its PDF dictionary says 8. */
 function claimJpeg(kind: "baseline" | "progressive", side: number): Buffer {
   const { data } = jpeg.encode({ width: 8, height: 8, data: Buffer.alloc(256, 200) });
   const frame = data.indexOf(Buffer.of(0xff, 0xc0));
