@@ -1,5 +1,5 @@
-// Benchmarks Print-Job on a real box against a minimal Node server that syncs the same bytes, and against
-// cupsd if it is installed. Each server has its own process, and they take turns within one run.
+// Benchmarks Print-Job on a real box against a minimal Node server that syncs the same bytes, the spool
+// alone, and cupsd if it is installed. Each server has its own process, and they take turns within one run.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -38,21 +38,26 @@ export async function runBenchmarks(): Promise<Figure[]> {
 async function printJobFigures(connections: number, left: string[]): Promise<Figure[]> {
   const folder = await newDirectory();
   const box = await startBoxProcess({ config: roomyConfig });
-  left.push(folder, box.data);
-  const sink = await startSink(folder);
+  const spoolFolder = await newDirectory();
+  left.push(folder, spoolFolder, box.data);
+  const sink = await startSink("sink-main.ts", folder);
+  const spoolSink = await startSink("spool-sink-main.ts", spoolFolder);
   const cupsd = noCupsd() === false ? await startCupsd() : undefined;
   try {
     await furnishBox(box, `folder:${folder}`);
     const mine = boxPeer(box);
     const peers = [
       mine,
-      { ...mine, url: sink.url, pid: sink.child.pid ?? 0 },
+      ...[sink, spoolSink].map(({ url, child }) => ({ ...mine, url, pid: child.pid ?? 0 })),
       ...(cupsd ? [cupsPeer(cupsd)] : []),
     ];
     for (const peer of peers) await fillServer(peer);
-    const [rate = 0, plain = 0, cups] = await measureInTurns(peers, connections);
+    const [rate = 0, plain = 0, spoolAlone = 0, cups] = await measureInTurns(peers, connections);
     const name = `Print-Job, durable, ${connections} connection${connections > 1 ? "s" : ""}`;
-    const figures = [rateFigure(name, rate, plain, bound)];
+    const figures = [
+      rateFigure(name, rate, plain, bound),
+      rateFigure(`${name}, the spool alone`, spoolAlone, plain, bound),
+    ];
     if (cups !== undefined)
       figures.push(
         rateFigure(`${name}, beside cupsd`, rate, cups, "cupsd holding the same jobs, without fsync"),
@@ -61,7 +66,7 @@ async function printJobFigures(connections: number, left: string[]): Promise<Fig
     const [busy = 0, busyPlain = 0] = await measureInTurns(peers.slice(0, 2), connections, sendBacklog);
     return [...figures, rateFigure(`${name}, while inspecting`, busy, busyPlain, bound)];
   } finally {
-    sink.child.kill();
+    for (const { child } of [sink, spoolSink]) child.kill();
     await cupsd?.close();
     await box.stop();
   }
@@ -73,8 +78,8 @@ async function sendBacklog({ url, job }: Peer): Promise<void> {
   await systemClock.sleep(600);
 }
 
-async function startSink(folder: string): Promise<{ child: ChildProcess; url: string }> {
-  const child = spawn(process.execPath, [join(import.meta.dirname, "sink-main.ts"), folder], {
+async function startSink(program: string, folder: string): Promise<{ child: ChildProcess; url: string }> {
+  const child = spawn(process.execPath, [join(import.meta.dirname, program), folder], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const [url] = (await once(createInterface({ input: child.stdout as NodeJS.ReadableStream }), "line")) as [
