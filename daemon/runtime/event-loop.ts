@@ -10,7 +10,7 @@ import { WorkPause } from "./work-pause.ts";
  */
 export const longWorkPause = new WorkPause(systemClock);
 
-/** Gives way without being paused: for work that somebody at a terminal waits for. */
+/** Like `yieldToEventLoop`, but never paused by a release: for work that somebody at a terminal waits for. */
 export const waitForNextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export async function yieldToEventLoop(): Promise<void> {

@@ -3,22 +3,25 @@ import type { Clock } from "./clock.ts";
 
 /** A release that has not reached its printer by then waits for something other than the main thread. */
 export const maxPauseMs = 100;
-/** By how much the pauses may outlast the time between them, so that a row of releases can each have one. */
+/** Releases in quick succession each get a pause, until long work has waited this much longer than it ran. */
 export const maxOwedMs = 1_000;
 const checkEveryMs = 2;
 
-/** Long work is owed as much time as it was paused, so in the long run it gets at least half of the time. */
+/** Limits the pauses, so that long work still gets half of the time when releases never stop. */
 export class WorkPause {
   readonly #clock: Clock;
   #pause = { start: 0, end: 0 };
-  /** What was owed when the last pause began. */
+  /** How much longer long work had waited than run, when the last pause began. */
   #owedMs = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Begins a pause, unless one is in force or too much is owed. Returns a function that ends it early. */
+  /**
+   * Begins a pause, and returns a function that ends it early. Does nothing during another pause, or beyond
+   * `maxOwedMs`.
+   */
   begin(): () => void {
     const now = this.#clock.monotonic();
     const { start, end } = this.#pause;

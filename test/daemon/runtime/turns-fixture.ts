@@ -1,4 +1,4 @@
-// Lets a test look at long work between its turns.
+// Lets a test check that long work yields to the event loop, and how far it has got each time.
 
 /** Reads a value in each turn of the event loop until `work` is done. */
 export async function readEachTurn<Value>(work: Promise<unknown>, read: () => Value): Promise<Value[]> {

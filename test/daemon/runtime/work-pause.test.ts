@@ -34,7 +34,7 @@ test("a pause ends at a time limit, and neither a later release nor an earlier o
 test("each of a row of releases has its pause, and an endless row leaves background work half of the time", async () => {
   const clock = new ManualClock();
   const pause = new WorkPause(clock);
-  clock.advance(60_000); // a quiet minute earns no longer row
+  clock.advance(60_000); // quiet time must not be saved up for later pauses
   const start = clock.monotonic();
   const waits: number[] = [];
   while (clock.monotonic() - start < 10_000) {

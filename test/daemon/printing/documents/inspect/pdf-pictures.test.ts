@@ -10,7 +10,8 @@ import { flatTree, pdfBytes, stream } from "../../../../fixtures/pdf-bytes.ts";
 import { needs } from "../../../../setup/tools.ts";
 import { quietLog } from "./inspection-fixture.ts";
 
-// Poppler must start even when the timeout exceeds the processor time that the inspector itself has left.
+// The long timeout also tests that poppler still starts: its CPU limit follows from the timeout, and a child
+// may not ask for more than its parent has.
 const inspection = createInspection({ clock: systemClock, log: quietLog, settings: { timeoutMs: 600_000 } });
 after(() => inspection.close());
 
