@@ -131,6 +131,42 @@ test("when credit runs out during a bulk print, the portal names the first refus
   assert.deepEqual([printer.paper.length, (await fetchUser(box)).balance], [3, 1_000]);
 });
 
+/** Delays the page's edits until `sendEdits()`, and lists the methods of the edits and releases that leave. */
+const delayEdits = `{
+  const send = window.fetch;
+  window.sent = [];
+  window.fetch = async (url, request) => {
+    if (request?.method === "PATCH") await new Promise((resolve) => { window.sendEdits = resolve; });
+    if (request?.method === "PATCH" || String(url).endsWith("/release")) window.sent.push(request.method);
+    return send(url, request);
+  };
+}`;
+
+test("on a slow line, Print waits for the option chosen just before it, and prints nothing if that is refused", {
+  skip,
+  timeout,
+}, async (t) => {
+  const { box, printer } = await startHall(t);
+  await printJob(box.ready.ipp, buildCalibrationPdf("Un"), "amelie", "Un");
+  await waitForPricedJobs(box, 1);
+  const { page } = await openPortalAsAmelie(t, box, { size: "phone" });
+  await page.addInitScript(delayEdits);
+  await page.reload();
+  await page.getByRole("button", { name: "Options d'impression" }).click();
+  const print = page.getByRole("button", { name: /^Imprimer 3 pages/ });
+  await page.getByLabel(/^Pages, sur 3/).fill("quatre");
+  await print.click();
+  await page.evaluate("window.sendEdits()");
+  await page.getByText("une liste de pages comme 1-3, 5").nth(1).waitFor();
+  assert.equal(await page.evaluate("window.sent.join()"), "PATCH");
+  await page.getByLabel("Moi seul peux l'imprimer").click();
+  await print.click();
+  await page.evaluate("window.sendEdits()");
+  await waitForEndedJobs(box);
+  assert.equal(await page.evaluate("window.sent.join()"), "PATCH,PATCH,POST");
+  assert.equal(printer.paper.length, 3);
+});
+
 test("the copy button works on plain HTTP, where the browser withholds the clipboard API", {
   skip: needs("chromium-headless-shell"),
   timeout,

@@ -19,8 +19,6 @@ type JobChange = Body<"PATCH /api/v1/me/jobs/{job}">;
 export const useJobChange = (job: MyJobView) =>
   useApiAction("PATCH /api/v1/me/jobs/{job}", (body: JobChange) => ({ params: { job: job.id }, body }), {
     refetch: "awaited",
-    // Send a job's option changes to the box one at a time, so that the later of two quick taps wins.
-    scope: { id: job.id },
   });
 
 export function JobOptions({ job }: { readonly job: MyJobView }) {

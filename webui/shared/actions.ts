@@ -1,5 +1,5 @@
 // Sends what a user asks for to the box, reports it, and refetches what it may have changed.
-import { type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
+import { type QueryClient, type UseMutationResult, useMutation, useQueryClient } from "@tanstack/react-query";
 import { createContext, useContext, useRef } from "react";
 import type { RouteName } from "../../daemon/contract.ts";
 import {
@@ -42,8 +42,6 @@ interface Options<Input, Result> {
   readonly refetch?: false | "awaited" | "after-success";
   /** Retries with one idempotency key while the box is unreachable. A route that moves money does so unasked. */
   readonly retries?: boolean;
-  /** Actions of one scope are sent one at a time. */
-  readonly scope?: { readonly id: string };
 }
 
 /** The options, or `onSuccess` alone. */
@@ -76,6 +74,20 @@ const retryOptions = {
   networkMode: "always",
 } as const;
 
+/** A person's edits to their jobs are sent one at a time, so that the later of two quick taps wins. */
+const editOptions = { mutationKey: ["edit"], scope: { id: "edit" } };
+
+/**
+ * Waits for the edits that are on their way, so that printing or paying never overtakes the staple that was
+ * chosen just before. Rejects if one of them fails.
+ */
+function waitForEdits(client: QueryClient): Promise<unknown> {
+  const edits = client
+    .getMutationCache()
+    .findAll({ mutationKey: editOptions.mutationKey, status: "pending" });
+  return Promise.all(edits.map((edit) => edit.continue()));
+}
+
 /**
  * An action of any kind, such as several requests or an upload. `run` gets an idempotency key, which changes
  * only once the box has answered. The page is refetched after a failure too.
@@ -87,14 +99,17 @@ export function useAction<Input = void, Result = unknown>(
 ): Action<Input, Result> {
   const options: Options<Input, Result> =
     typeof afterwards === "function" ? { onSuccess: afterwards } : afterwards;
-  const { refetch, scope, retries = takesKey(route) } = options;
+  const { refetch, retries = takesKey(route) } = options;
   const client = useQueryClient();
   const showToast = useToast();
   const key = useRef<string>(undefined);
   return useMutation({
-    mutationFn: (input: Input) => run(input, (key.current ??= newIdempotencyKey())),
+    mutationFn: async (input: Input) => {
+      if (route?.startsWith("POST /api/v1/me/")) await waitForEdits(client);
+      return run(input, (key.current ??= newIdempotencyKey()));
+    },
     ...(retries && retryOptions),
-    ...(scope && { scope }),
+    ...(route?.startsWith("PATCH /api/v1/me/") && editOptions),
     onSuccess: (result, input) => {
       key.current = undefined;
       options.onSuccess?.(result, input);
