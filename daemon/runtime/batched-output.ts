@@ -1,27 +1,49 @@
 // Reads the output of a program that writes many small pieces. Ghostscript writes each line of a raster by itself,
 // and waking the daemon for each would cost half as much as rendering it.
-import { getDefaultHighWaterMark, type Readable, setDefaultHighWaterMark } from "node:stream";
+import { execFile } from "node:child_process";
+import { closeSync, constants, openSync, rmSync } from "node:fs";
+import { Socket } from "node:net";
+import type { Readable } from "node:stream";
+import { promisify } from "node:util";
 import { systemClock } from "./clock.ts";
+import { systemRandom } from "./random.ts";
+import { scratchFolder } from "./sandbox.ts";
 
-/** After a larger piece the program writes so fast that it would fill the kernel's buffer during a pause. */
-const batchBytes = 2 * 1024;
-/** The pause between two reads. It is short, because the program stops once the kernel's buffer is full. */
+/** After a larger piece the program writes so fast that it would fill the pipe's 64 KiB during a pause. */
+const batchBytes = 16 * 1024;
+/** The pause between two reads. It is short, because the program stops once the pipe is full. */
 const gatherMs = 1;
 
-/** Starts a program whose output is read only when it is asked for. `spawn` has no option for that. */
-export function startWithoutReadAhead<Child>(start: () => Child): Child {
-  const usual = getDefaultHighWaterMark(false);
-  setDefaultHighWaterMark(false, 0);
+export interface Pipe {
+  /** The descriptor for the program. Close it once the program has started, or `output` never ends. */
+  readonly writeEnd: number;
+  /** Reads only when it is asked to. */
+  readonly output: Readable;
+}
+
+/**
+ * Opens a pipe of the kernel. What `spawn` calls a pipe is a socket, which holds half as many small pieces and
+ * slows Ghostscript by a tenth.
+ */
+export async function openPipe(directory = scratchFolder): Promise<Pipe> {
+  const path = `${directory}/quoin-pipe-${Buffer.from(systemRandom.bytes(8)).toString("hex")}`;
+  await promisify(execFile)("mkfifo", ["-m", "600", path], { env: { PATH: "/usr/bin:/bin" } });
+  let readEnd: number | undefined;
   try {
-    return start();
+    readEnd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+    const options = { fd: readEnd, writable: false, readableHighWaterMark: 0 };
+    return { writeEnd: openSync(path, constants.O_WRONLY), output: new Socket(options) };
+  } catch (error) {
+    if (readEnd !== undefined) closeSync(readEnd);
+    throw error;
   } finally {
-    setDefaultHighWaterMark(false, usual);
+    rmSync(path, { force: true });
   }
 }
 
 /** Yields the output of such a program, and after a small piece lets more gather in the kernel. */
-export async function* readInBatches(output: Readable | null): AsyncGenerator<Uint8Array> {
-  for await (const chunk of output ?? []) {
+export async function* readInBatches(output: Readable): AsyncGenerator<Uint8Array> {
+  for await (const chunk of output) {
     const gathered = chunk.length < batchBytes && systemClock.sleep(gatherMs);
     yield chunk;
     await gathered;

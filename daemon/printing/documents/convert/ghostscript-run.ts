@@ -1,7 +1,9 @@
 // Runs Ghostscript on one document in the same kind of sandbox as inspection: no network, limited memory and
 // time, and killed together with its child processes.
+import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { readInBatches, startWithoutReadAhead } from "../../../runtime/batched-output.ts";
+import { closeSync } from "node:fs";
+import { openPipe, readInBatches } from "../../../runtime/batched-output.ts";
 import type { Clock } from "../../../runtime/clock.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
@@ -45,18 +47,24 @@ export async function* runGhostscript(
   signal: AbortSignal,
 ): AsyncGenerator<Uint8Array> {
   const timeoutMs = timeoutFor(sides);
-  const child = startWithoutReadAhead(() =>
-    startConfined(sandbox, gs, args, {
+  const { writeEnd, output } = await openPipe().catch((error: unknown) => {
+    throw engineFault(`Ghostscript's output has no pipe: ${String(error)}`);
+  });
+  let child: ChildProcess;
+  try {
+    child = startConfined(sandbox, gs, args, {
       limits: {
         addressBytes: maxAddressBytes,
         fileBytes: maxFileBytes,
         openFiles: maxOpenFiles,
         cpuSeconds: Math.ceil(timeoutMs / 1000),
       },
-      stdio: ["ignore", "pipe", "pipe", document],
+      stdio: ["ignore", writeEnd, "pipe", document],
       scratchBytes: maxFileBytes,
-    }),
-  );
+    });
+  } finally {
+    closeSync(writeEnd);
+  }
   const ended = once(child, "close").then(
     ([code]) => code === 0,
     () => false,
@@ -67,7 +75,7 @@ export async function* runGhostscript(
   const stderr = watchStderr(child.stderr);
   try {
     if (signal.aborted) stop();
-    yield* readInBatches(child.stdout);
+    yield* readInBatches(output);
     const hasSucceeded = await ended;
     signal.throwIfAborted();
     if (wasKilledForMemory(child)) throw createMemoryFault("Ghostscript was killed");
