@@ -77,10 +77,15 @@ const retryOptions = {
 /** A person's edits to their jobs are sent one at a time, so that the later of two quick taps wins. */
 const editOptions = { mutationKey: ["edit"], scope: { id: "edit" } };
 
-/**
- * Waits for the edits that are on their way, so that printing or paying never overtakes the staple that was
- * chosen just before. Rejects if one of them fails.
- */
+/** These print or pay for jobs with their saved options, so they must not overtake an edit. */
+const routesAfterEdits: ReadonlySet<RouteName> = new Set<RouteName>([
+  "POST /api/v1/me/jobs/{job}/release",
+  "POST /api/v1/me/jobs/{job}/approval",
+  "POST /api/v1/me/orders",
+  "POST /api/v1/me/payments",
+]);
+
+/** Waits for the edits that are on their way to the box. Rejects if one of them fails. */
 function waitForEdits(client: QueryClient): Promise<unknown> {
   const edits = client
     .getMutationCache()
@@ -105,7 +110,7 @@ export function useAction<Input = void, Result = unknown>(
   const key = useRef<string>(undefined);
   return useMutation({
     mutationFn: async (input: Input) => {
-      if (route?.startsWith("POST /api/v1/me/")) await waitForEdits(client);
+      if (route && routesAfterEdits.has(route)) await waitForEdits(client);
       return run(input, (key.current ??= newIdempotencyKey()));
     },
     ...(retries && retryOptions),
