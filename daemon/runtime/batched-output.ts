@@ -15,15 +15,15 @@ const batchBytes = 16 * 1024;
 const gatherMs = 1;
 
 export interface Pipe {
-  /** The descriptor for the program. Close it once the program has started, or `output` never ends. */
+  /** The file descriptor to pass as the program's stdout. Close it after the start, or `output` never ends. */
   readonly writeEnd: number;
-  /** Reads only when it is asked to. */
+  /** What the program writes. The stream does not read ahead, so small pieces can gather in the pipe. */
   readonly output: Readable;
 }
 
 /**
- * Opens a pipe of the kernel. What `spawn` calls a pipe is a socket, which holds half as many small pieces and
- * slows Ghostscript by a tenth.
+ * Makes a real pipe, with `mkfifo` because Node has no call for one. The "pipe" of `spawn` is a socket, which
+ * fills sooner and slows Ghostscript by a tenth.
  */
 export async function openPipe(directory = scratchFolder): Promise<Pipe> {
   const path = `${directory}/quoin-pipe-${Buffer.from(systemRandom.bytes(8)).toString("hex")}`;

@@ -3,7 +3,7 @@ import type { Clock } from "./clock.ts";
 
 /** A release that has not reached its printer by then waits for something other than the main thread. */
 export const maxPauseMs = 100;
-/** Releases in quick succession each get a pause, until long work has waited this much longer than it ran. */
+/** Long work is owed the time that it was paused, less the time that it ran since. Beyond this, no pause begins. */
 export const maxOwedMs = 1_000;
 const checkEveryMs = 2;
 
@@ -11,7 +11,7 @@ const checkEveryMs = 2;
 export class WorkPause {
   readonly #clock: Clock;
   #pause = { start: 0, end: 0 };
-  /** How much longer long work had waited than run, when the last pause began. */
+  /** The time owed to long work (see `maxOwedMs`) when the last pause began. */
   #owedMs = 0;
 
   constructor(clock: Clock) {
