@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Config } from "../../config/index.ts";
 import type { DocumentFormat } from "../domain/jobs/document.ts";
 import type { JobId } from "../domain/ids.ts";
-import type { Job } from "../domain/jobs/job.ts";
+import type { FileDigest, Job } from "../domain/jobs/job.ts";
 import type { Guard } from "../runtime/outgoing/address-guard.ts";
 import { runEvery } from "../runtime/periodic-tasks.ts";
 import { SignInAttempts } from "../access/sign-in-rate-limit.ts";
@@ -65,7 +65,7 @@ export interface Printing {
   readonly stops: Stops;
   /** Says whether printed documents are kept for a while, for reprints. */
   readonly reprints: () => boolean;
-  readonly printed: (job: JobId) => AsyncIterable<Uint8Array> | undefined;
+  readonly printed: (job: JobId, pdf?: FileDigest) => AsyncIterable<Uint8Array> | undefined;
   readonly kept: Pick<Reprints, "list" | "hold">;
   /** Returns the box that holds a job's document, if that box cannot be reached now. */
   readonly unreachableBox: (job: Pick<Job, "spoolBox" | "copy">) => AwayBox | undefined;
@@ -130,7 +130,8 @@ export async function startPrinting(parts: PrintingParts): Promise<Printing> {
   const locks: Locks = createLocks(parts, { spool, intake, inspection });
   const services = { spool, intake, arrivals, releases, monitor, delivery };
   const { stops, retention } = await resumeJobs(parts, services, documents);
-  const printed: Printing["printed"] = (job) => (retention.keeps(job) ? spool.read(job) : undefined);
+  const printed: Printing["printed"] = (job, pdf) =>
+    retention.keeps(job) ? spool.read(job, pdf) : undefined;
   return {
     ...printers,
     ...arrivalServices,

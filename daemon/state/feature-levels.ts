@@ -220,6 +220,9 @@ export const placeholderProblemsFrom = 4;
 /** A document can be held because the box ran out of memory. An older box has no sentence for it. */
 export const memoryProblemFrom = 4;
 
+/** A converted document prints from the PDF that was priced. An older box would hand over the original. */
+export const keptPdfsFrom = 5;
+
 /** A scan can end as mailed without an answer. An older box has no sentence for it. */
 export const unconfirmedScanMailsFrom = 4;
 

@@ -74,12 +74,17 @@ export function spoolLimitKeyOf({ user, strength, address, sharedAddress, visit 
   return user && sharedAddress ? `address ${address} ${user}` : `address ${address}`;
 }
 
-export interface JobDocument {
-  readonly format: DocumentFormat;
-  /** Size as received, after decompression. */
+export interface FileDigest {
   readonly bytes: number;
-  /** SHA-256 in hex, of the document's bytes. */
+  /** SHA-256 in hex. */
   readonly hash: string;
+}
+
+/** A document as it was received, after decompression. */
+export interface JobDocument extends FileDigest {
+  readonly format: DocumentFormat;
+  /** The PDF that it was converted to and priced by, if the spool keeps that. */
+  readonly pdf?: FileDigest;
   /** What inspecting the document found, such as its pages. Absent until it has been inspected. */
   readonly facts?: PackedFacts;
   /** Why inspection failed, if it did. The job then stays held. */
@@ -90,6 +95,10 @@ export interface JobDocument {
    */
   readonly sentTwice?: true;
 }
+
+/** The file that is printed, shown and handed to other boxes. */
+export const printedFileOf = (document: JobDocument): FileDigest & Pick<JobDocument, "format"> =>
+  document.pdf ? { format: "application/pdf", ...document.pdf } : document;
 
 /** Classification headings of CUPS banner pages. */
 export const coverMarkings = ["Classified", "Confidential", "Secret", "Top Secret", "Unclassified"] as const;

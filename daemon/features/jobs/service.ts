@@ -12,7 +12,7 @@ import type { IdempotentReleaseRequest } from "../../printing/jobs/release.ts";
 import type { SmallWindows } from "../../printing/jobs/small-windows.ts";
 import type { Stops } from "../../printing/jobs/stop-printing.ts";
 import type { PendingJobDeletions } from "../../printing/jobs/undoable-deletion.ts";
-import type { Pictures } from "../../printing/spool/thumbnails.ts";
+import type { Pictures } from "../../printing/spool/side-files.ts";
 import type { Reprints } from "../../printing/jobs/reprints.ts";
 import type { AwayBox } from "../../words/away.ts";
 import type { NetworkService } from "../network/index.ts";

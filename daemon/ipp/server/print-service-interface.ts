@@ -5,7 +5,7 @@ import type { Accounting } from "../../accounting.ts";
 import type { DocumentFormat, Ticket } from "../../domain/jobs/document.ts";
 import type { HoldPeriod } from "../../domain/jobs/hold-until.ts";
 import type { BoxId, JobId } from "../../domain/ids.ts";
-import type { Job, JobState } from "../../domain/jobs/job.ts";
+import type { Job, JobDocument, JobState } from "../../domain/jobs/job.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import type { Queue } from "../../domain/printers/printing.ts";
 import type { Refusal } from "../../domain/refusal.ts";
@@ -62,7 +62,7 @@ export interface PrintService {
   identify(queue: Queue): void;
   /** True if printed documents are kept for a while, so that their senders can reprint them. */
   readonly reprints: boolean;
-  printed(job: JobId): AsyncIterable<Uint8Array> | undefined;
+  printed(job: JobId, pdf?: JobDocument["pdf"]): AsyncIterable<Uint8Array> | undefined;
   readonly operators: OperatorService;
   /**
    * Calls `listener` for every change at this box, until the returned function is called. `listener` must not

@@ -1,22 +1,24 @@
 // Processes a job after its client has been answered: records it in the replicated state, has its document
 // inspected, and releases it if the queue prints without a card. Every step can be repeated after a restart.
-import type { DriverCommand } from "../../domain/printers/queue-driver.ts";
 import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
-import { type DocumentFacts, packFacts } from "../../domain/jobs/document.ts";
+import { type DocumentFormat, packFacts, toPrintFormat } from "../../domain/jobs/document.ts";
 import type { BoxId, JobId, PrinterName } from "../../domain/ids.ts";
 import { firstDocumentOf, type Job, type JobDocument, mayRetryInspection } from "../../domain/jobs/job.ts";
 import { answerDeadlineOf } from "../../domain/jobs/job-question.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { isPool } from "../../domain/printers/pool.ts";
 import { approvedAt } from "../../domain/limits/print-approval.ts";
-import { isPaused } from "../../domain/printers/printing.ts";
+import { isPaused, type Queue } from "../../domain/printers/printing.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
-import { questionsFrom } from "../../state/feature-levels.ts";
+import { keptPdfsFrom, questionsFrom } from "../../state/feature-levels.ts";
 import { type HeaderAccount, HeaderAccountReader } from "../documents/driver-files/header-account.ts";
+import { type HeldDocument, streamHeldDocument } from "../documents/inspect/held-document.ts";
+import type { Inspection } from "../documents/inspect/inspector-pool.ts";
+import type { Spool } from "../spool/spool.ts";
 import { mayAutoPrint, mayAutoResume, resumeWithinMs } from "./auto-print-policy.ts";
 import { CommitBatches } from "./commit-batches.ts";
 import { DocumentOrder } from "./document-order.ts";
@@ -32,18 +34,8 @@ import type { Releases, RunningRelease } from "./release.ts";
 
 export interface ArrivalsDeps extends QuestionDeps {
   readonly accounting: Pick<Accounting, "execute" | "query">;
-  readonly spool: {
-    read(id: JobId): AsyncIterable<Uint8Array>;
-    keepPicture(id: JobId, png: Uint8Array): Promise<void>;
-  };
-  readonly inspect: (
-    format: JobDocument["format"],
-    open: () => AsyncIterable<Uint8Array>,
-    bytes: number,
-    signal?: AbortSignal,
-    onFirstPage?: (png: Uint8Array) => void,
-    commands?: readonly DriverCommand[],
-  ) => Promise<DocumentFacts | Refusal>;
+  readonly spool: Pick<Spool, "read" | "keepPicture"> & Partial<Pick<Spool, "keepPdf">>;
+  readonly inspect: Inspection["inspect"];
   readonly releases: Pick<Releases, "release">;
   /** Chooses a printer for queues that have several. If omitted, such a queue prints at its first printer. */
   readonly pools?: Pick<Pools, "release" | "hasPrinterFor" | "isWorking" | "pollStopped">;
@@ -85,6 +77,10 @@ const maxConcurrentInspections = 32;
  * it was found in the spool or the state after a restart, or it is being retried.
  */
 type ProcessingReason = "sent" | "let go" | "found" | "resumed" | "once more";
+
+/** A raw queue, or one that is tied to a driver, may send PostScript as it came. */
+const printsAsPdf = (format: DocumentFormat, queue: Queue | undefined): boolean =>
+  toPrintFormat(format) !== format && !(format === "application/postscript" && (queue?.raw || queue?.driver));
 
 /**
  * Takes each accepted job through recording, inspection and, if no card is needed, release. Retries steps
@@ -282,9 +278,7 @@ export class Arrivals {
     // the earlier documents are recorded.
     if (arrived.partOf !== undefined) await this.#processingOrder.waitForEarlier(arrived);
     await this.#batches.wait();
-    const described = isRefusal(found)
-      ? { ...document, problem: found.refused }
-      : { ...document, facts: packFacts(found) };
+    const described = { ...document, ...(isRefusal(found) ? { problem: found.refused } : found) };
     return this.#withRetry(() =>
       this.#deps.accounting.execute({
         name: "describe-document",
@@ -303,14 +297,20 @@ export class Arrivals {
   }
 
   async #inspect(
-    { id: job, queue }: Job,
+    { id: job, queue: name }: Job,
     document: JobDocument,
     header: HeaderAccountReader,
-  ): Promise<DocumentFacts | Refusal> {
+  ): Promise<Pick<JobDocument, "facts" | "pdf"> | Refusal> {
     const { accounting, inspect, spool } = this.#deps;
-    const driver = accounting.query({ name: "queue", queue })?.driver;
+    const queue = accounting.query({ name: "queue", queue: name });
+    const keepsPdf =
+      accounting.query({ name: "level" }) >= keptPdfsFrom && printsAsPdf(document.format, queue);
     await this.#batches.yieldToBurst();
     let picture: Uint8Array | undefined;
+    let pdf: JobDocument["pdf"];
+    const keepPdf = async (converted: HeldDocument): Promise<void> => {
+      pdf = await spool.keepPdf?.(job, streamHeldDocument(converted), converted.length);
+    };
     for (;;) {
       try {
         const found = await inspect(
@@ -319,10 +319,12 @@ export class Arrivals {
           document.bytes,
           undefined,
           (png) => (picture = png),
-          driver ? driver.commands : undefined,
+          queue?.driver ? queue.driver.commands : undefined,
+          keepsPdf ? keepPdf : undefined,
         );
-        if (picture && !isRefusal(found)) await spool.keepPicture(job, picture);
-        return found;
+        if (isRefusal(found)) return found;
+        if (picture) await spool.keepPicture(job, picture);
+        return { facts: packFacts(found), ...defined({ pdf }) };
       } catch (error) {
         const isTransient = isFault(error) && error.retry !== "never";
         if (isTransient && !this.#stopped) await this.#deps.clock.sleep(retryDelayMs);

@@ -14,7 +14,12 @@ import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
 import { readBodyText } from "../../runtime/whole-body.ts";
 import type { Spool } from "../spool/spool.ts";
-import type { DocumentPeers, DocumentsDeps, RemoteDocuments } from "./remote-documents.ts";
+import {
+  type DocumentPeers,
+  type DocumentsDeps,
+  printedBytesOf,
+  type RemoteDocuments,
+} from "./remote-documents.ts";
 
 export interface DocumentReplicasDeps {
   readonly box: BoxId;
@@ -131,7 +136,7 @@ export class DocumentReplicas {
     const { accounting, documents, spool, maxBytes, log } = this.#deps;
     const job = accounting.query({ name: "job", id });
     if (job?.spoolBox !== from || !isHeld(job)) return;
-    if (spool.usage().bytes + (job.document?.bytes ?? 0) > maxBytes)
+    if (spool.usage().bytes + printedBytesOf(job) > maxBytes)
       return log.warn("no room for a second copy", { job: id, from });
     if (!spool.has(firstPartOf(id))) await documents.take(job, from, { copy: "1" }, this.#stop.signal);
     const result = await accounting.execute({ name: "keep-copy", job: id, by: this.#actor });

@@ -26,7 +26,8 @@ import { SlotLimiter } from "./slot-limiter.ts";
 import { buildJob, type Submission } from "./submission.ts";
 
 export interface IntakeDeps {
-  readonly spool: Pick<Spool, "nextNumber" | "create" | "createDurable" | "header" | "ids" | "destroy">;
+  readonly spool: Pick<Spool, "nextNumber" | "create" | "createDurable" | "header" | "ids" | "destroy"> &
+    Partial<Pick<Spool, "copyPicture">>;
   readonly clock: Clock;
   readonly random: Random;
   readonly box: BoxId;
@@ -124,8 +125,10 @@ export class Intake {
       const job = { ...(await this.#newJob(submission, false)), ...cover };
       const file = await this.#deps.spool.create(job, declaredBytes);
       if (isRefusal(file)) return file;
-      const document = await storeDocument(file, format, first);
-      if (isRefusal(document)) return document;
+      const stored = await storeDocument(file, format, first);
+      if (isRefusal(stored)) return stored;
+      const { id: earlierId, document: earlier } = submission.copyOf ?? {};
+      const { sentTwice: _, ...document } = earlier?.pdf?.hash === stored.hash ? earlier : stored;
       // Register the job now, because receiving the request's other documents can take long. Meanwhile the
       // periodic cleanup would remove a spool file that belongs to no known job.
       if (further) this.#fresh.set(job);
@@ -138,6 +141,7 @@ export class Intake {
       if (isRefusal(furtherJobs)) return furtherJobs;
       const accepted = this.#acceptInTurn({ ...job, document });
       for (const other of furtherJobs) this.#acceptInTurn(other);
+      if (earlierId && document.pdf) await this.#deps.spool.copyPicture?.(earlierId, job.id);
       return accepted;
     });
   }

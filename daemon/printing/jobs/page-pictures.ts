@@ -1,6 +1,6 @@
-// Renders single pages of waiting PDFs, so that their owners can see which to print. Nothing is stored.
+// Renders single pages of waiting documents, so that their owners can see which to print. Nothing is stored.
 import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import type { Job } from "../../domain/jobs/job.ts";
+import { type Job, printedFileOf } from "../../domain/jobs/job.ts";
 import { createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
@@ -24,13 +24,16 @@ export function createPagePictures(spool: Spool, inspection: Inspection, clock: 
     maxWaiting: 200,
     maxPauseMs: 0,
   });
-  const canRender = ({ id, document }: Job): boolean =>
-    document?.format === "application/pdf" &&
-    document.bytes <= maxDocumentBytes &&
-    spool.pictures.has(firstPartOf(id));
-  const renderNow = async (job: Job, page: number) =>
-    canRender(job)
-      ? inspection.picture(() => spool.read(firstPartOf(job.id)), job.document?.bytes ?? 0, page)
-      : undefined;
-  return { canRender, render: (job, page, signal) => queue.run(() => renderNow(job, page), { signal }) };
+  const findPdf = ({ id, document }: Job) => {
+    const file = document && spool.pictures.has(firstPartOf(id)) ? printedFileOf(document) : undefined;
+    return file?.format === "application/pdf" && file.bytes <= maxDocumentBytes ? file : undefined;
+  };
+  const renderNow = async (job: Job, page: number) => {
+    const pdf = findPdf(job);
+    return pdf && inspection.picture(() => spool.read(firstPartOf(job.id), pdf), pdf.bytes, page);
+  };
+  return {
+    canRender: (job) => findPdf(job) !== undefined,
+    render: (job, page, signal) => queue.run(() => renderNow(job, page), { signal }),
+  };
 }

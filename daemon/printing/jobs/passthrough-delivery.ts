@@ -53,7 +53,7 @@ export function deliverOriginals(deps: OriginalDeliveryDeps): Deliver {
     const order = { ...released, prefersBlack: reservation.quote.impressionsColor === 0 };
     const { original, facts } = reservation;
     if (original === undefined)
-      return order.format === "application/pdf" && facts.driver?.hasHeader
+      return order.format === "application/pdf" && facts.driver?.hasHeader && !job.document?.pdf
         ? withDocument(order, stripDriverCommands(order.document()), (bare) =>
             convert(bare, job, reservation, controls),
           )

@@ -7,7 +7,7 @@ import type { DocumentFormat, Ticket } from "../../domain/jobs/document.ts";
 import { expectedPagesOf } from "../../domain/jobs/final-charge.ts";
 import type { BoxId, CommandId, JobId, PrinterName } from "../../domain/ids.ts";
 import { firstPartOf, isFirstPart } from "../../domain/jobs/job-parts.ts";
-import { isHeld, type Job, type JobDocument } from "../../domain/jobs/job.ts";
+import { isHeld, type Job, type JobDocument, printedFileOf } from "../../domain/jobs/job.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import {
@@ -93,7 +93,7 @@ export type Deliver = (
 ) => Promise<Evidence>;
 
 export interface ReleaseSpool {
-  read(id: JobId): AsyncIterable<Uint8Array>;
+  read(id: JobId, pdf?: JobDocument["pdf"]): AsyncIterable<Uint8Array>;
   clearDelivery(id: JobId): Promise<void>;
 }
 
@@ -317,7 +317,7 @@ export class Releases {
     const checkDevice = this.#deps.monitor?.expectDevice(reservation.printer);
     let isDamaged = false;
     const document = withDamageReport(
-      () => this.#deps.spool.read(firstPartOf(job.id)),
+      () => this.#deps.spool.read(firstPartOf(job.id), job.document?.pdf),
       () => (isDamaged = true),
     );
     const evidence = await printBatches(
@@ -352,14 +352,15 @@ export class Releases {
     const { ticket } = reservation;
     const { user, named } = job.sender;
     const owner = user && this.#deps.accounting.query({ name: "user", id: user });
+    const file = job.document && printedFileOf(job.document);
     return {
       reference: batchReferenceOf(reservation.id, firstBatch),
       ...defined({ firstBatch }),
       title: job.title,
       user: owner?.login ?? withoutDomain(named),
-      format: job.document?.format ?? "application/octet-stream",
+      format: file?.format ?? "application/octet-stream",
       ticket,
-      bytes: job.document?.bytes ?? 0,
+      bytes: file?.bytes ?? 0,
       document,
       expected: expectedPagesOf(reservation),
     };

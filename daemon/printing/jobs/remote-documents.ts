@@ -7,7 +7,7 @@ import { defined } from "../../domain/defined.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 import type { BoxId, JobId, ReservationId } from "../../domain/ids.ts";
 import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import type { Job } from "../../domain/jobs/job.ts";
+import { type Job, printedFileOf } from "../../domain/jobs/job.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { isJournalled, type Reservation } from "../../domain/jobs/reservation.ts";
 import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
@@ -90,6 +90,8 @@ const maxBusyRetries = 120;
 const maxConcurrentTransfers = 8;
 /** Limit on documents fetched from one box at once. Further ones wait, because that box would refuse them. */
 const maxConcurrentDownloads = maxConcurrentTransfers / 2;
+
+export const printedBytesOf = ({ document }: Job): number => (document ? printedFileOf(document).bytes : 0);
 
 /** Serves this box's documents to other boxes, and fetches theirs. */
 export class RemoteDocuments {
@@ -195,7 +197,7 @@ export class RemoteDocuments {
    * because this box already has a copy of the document.
    */
   async #requestHandOver(job: Job, purpose: Purpose, signal: AbortSignal): Promise<void> {
-    for await (const _ of this.#streamWithResume(job, job.spoolBox, purpose, signal, job.document?.bytes));
+    for await (const _ of this.#streamWithResume(job, job.spoolBox, purpose, signal, printedBytesOf(job)));
   }
 
   /**
@@ -226,7 +228,7 @@ export class RemoteDocuments {
 
   async #download(job: Job, from: BoxId, purpose: Purpose, signal: AbortSignal): Promise<void> {
     const { spool, log } = this.#deps;
-    const { document } = job;
+    const document = job.document && printedFileOf(job.document);
     if (!document) throw elsewhereFault("the document is not known yet");
     await spool.destroy(firstPartOf(job.id)); // left from a failed attempt
     const file = await spool.create({ ...job, id: firstPartOf(job.id) }, document.bytes);
@@ -264,7 +266,7 @@ export class RemoteDocuments {
     startOffset = 0,
   ): AsyncGenerator<Uint8Array> {
     const { peers, clock, log, seen } = this.#deps;
-    const bytes = job.document?.bytes ?? 0;
+    const bytes = printedBytesOf(job);
     const timeoutMs = seen(box)?.silent ? unreachableTimeoutMs : responseTimeoutMs;
     let from = startOffset;
     for (let breaks = 0, busyRetries = 0; ; ) {
@@ -345,7 +347,8 @@ export class RemoteDocuments {
     this.#serving++;
     try {
       let at = 0;
-      for await (const chunk of this.#deps.spool.read(firstPartOf(id))) {
+      const pdf = this.#deps.accounting.query({ name: "job", id })?.document?.pdf;
+      for await (const chunk of this.#deps.spool.read(firstPartOf(id), pdf)) {
         if (signal.aborted) return;
         const skipped = Math.min(chunk.length, Math.max(0, from - at));
         at += chunk.length;

@@ -4,7 +4,7 @@ import type { Accounting } from "../../accounting.ts";
 import { defined } from "../../domain/defined.ts";
 import type { BoxId, JobId, UserId } from "../../domain/ids.ts";
 import { firstPartOf } from "../../domain/jobs/job-parts.ts";
-import { type Job, pickCarriedFields } from "../../domain/jobs/job.ts";
+import { type FileDigest, type Job, pickCarriedFields, printedFileOf } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
@@ -21,7 +21,7 @@ interface ReprintParts {
   readonly peers: DocumentPeers | undefined;
   readonly keepMs: () => number;
   /** Reads a document that this box keeps. */
-  readonly read: (job: JobId) => AsyncIterable<Uint8Array> | undefined;
+  readonly read: (job: JobId, pdf?: FileDigest) => AsyncIterable<Uint8Array> | undefined;
 }
 
 export type KeptDocument = Pick<Job, "id" | "title" | "queue">;
@@ -79,8 +79,13 @@ export class Reprints {
     if (accounting.query({ name: "level" }) < reprintsFrom) return;
     const id = firstPartOf(last.id);
     const { document, ...first } = accounting.query({ name: "ended-job", id })?.job ?? ended.job;
+    // Only a document whose PDF is kept is not inspected again.
     const { facts: _pages, ...file } = document ?? {};
-    const job = { ...first, id, ...defined({ document: document && (file as typeof document) }) };
+    const job = {
+      ...first,
+      id,
+      ...defined({ document: document?.pdf ? document : document && (file as typeof document) }),
+    };
     // A reprint takes the place of the print that it repeats.
     const others = this.#listKept(user).filter(({ again }) => again !== id);
     this.#byUser.delete(user);
@@ -117,7 +122,7 @@ export class Reprints {
   async #submit(job: Job): Promise<Job | Refusal> {
     const { accounting, intake, read } = this.#parts;
     const queue = accounting.query({ name: "queue", queue: job.queue });
-    const document = read(job.id);
+    const document = read(job.id, job.document?.pdf);
     if (!queue || !document || !job.document) return gone;
     const { holdUntil: _passed, ...carried } = pickCarriedFields(job);
     const { resumeAt: _stopped, ...ticket } = job.ticket;
@@ -129,8 +134,9 @@ export class Reprints {
       ticket,
       heldByClient: false,
       repeats: job,
+      copyOf: job,
     };
-    const held = await intake.submit(submission, job.document.format, document);
+    const held = await intake.submit(submission, printedFileOf(job.document).format, document);
     if (!isRefusal(held)) await intake.whenRecorded(held.id);
     return held;
   }

@@ -19,6 +19,8 @@ export interface Submission {
   readonly coverSheet?: true;
   /** The printed job that this one repeats. */
   readonly repeats?: Pick<Job, "coverMarking">;
+  /** The job whose printed file is submitted. If that is a converted PDF, it is not inspected again. */
+  readonly copyOf?: Pick<Job, "id" | "document">;
   /** For the second or a later document of a client's job: the job created from the first document. */
   readonly partOf?: JobId;
   readonly holdUntil?: HoldPeriod;

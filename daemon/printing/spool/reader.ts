@@ -48,10 +48,15 @@ export async function readHeader(path: string, id: JobId, keys: SpoolKeys): Prom
 }
 
 /**
- * Yields the document's bytes. Throws Fault data-damaged if they are corrupt or incomplete, or the key was
- * destroyed.
+ * Yields the document's bytes. Throws Fault data-damaged if they are corrupt or incomplete, if the key was
+ * destroyed, or if the file does not have the given `hash`.
  */
-export async function* readDocument(path: string, id: JobId, keys: SpoolKeys): AsyncGenerator<Uint8Array> {
+export async function* readDocument(
+  path: string,
+  id: JobId,
+  keys: SpoolKeys,
+  hash?: string,
+): AsyncGenerator<Uint8Array> {
   const opened = await openFile(path, id, keys).catch((error) => {
     throw isMissing(error) ? damagedFileFault(id, "no file") : diskFault(error, "reading a document");
   });
@@ -59,6 +64,7 @@ export async function* readDocument(path: string, id: JobId, keys: SpoolKeys): A
   const { file, key, start, end } = opened;
   try {
     if (!end) throw damagedFileFault(id, "no end");
+    if (hash !== undefined && end.hash !== hash) throw damagedFileFault(id, "another document");
     let offset = start;
     let left = end.bytes;
     for (let index = 0; left > 0; index++) {
@@ -121,5 +127,5 @@ async function readHeaderAndEnd(
 
 const stat = promisify(fstat);
 
-const damagedFileFault = (id: JobId, problem: string): Fault =>
+export const damagedFileFault = (id: JobId, problem: string): Fault =>
   new Fault("data-damaged", `spool file ${id}: ${problem}`, { retry: "never" });

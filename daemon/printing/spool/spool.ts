@@ -4,7 +4,7 @@ import { mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { assert } from "../../domain/bug.ts";
 import type { JobId } from "../../domain/ids.ts";
-import { type Job, spoolLimitKeyOf } from "../../domain/jobs/job.ts";
+import { type FileDigest, type Job, spoolLimitKeyOf } from "../../domain/jobs/job.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import { Fault } from "../../runtime/faults.ts";
@@ -34,9 +34,9 @@ import { deriveSpoolKeys, personTag, readSlotSenderTag, type SpoolKeys, slotByte
 import { HandOvers, handedSuffix } from "./hand-overs.ts";
 import { JobNumbers } from "./job-ids.ts";
 import { readDocument, readHeader, type SpoolHeader } from "./reader.ts";
+import { ConvertedPdfs, Pictures } from "./side-files.ts";
 import { SmallFileWriter } from "./small-file-writer.ts";
 import { roundUpToBlocks, type SpoolLimits, SpoolQuota, tightRoomBytes } from "./spool-quota.ts";
-import { Pictures, pictureSuffix } from "./thumbnails.ts";
 import { WriteAheadLog } from "./write-ahead.ts";
 import { type SpoolFile, SpoolWriter } from "./writer.ts";
 
@@ -63,7 +63,7 @@ export interface SpoolUsage {
 
 interface Entry {
   readonly person: string;
-  /** Space that the file takes, in whole blocks. */
+  /** Space that the file and its PDF take, in whole blocks. */
   readonly cost: number;
 }
 
@@ -94,6 +94,7 @@ export class Spool {
   readonly handed: HandOvers;
   /** Pictures of first pages. */
   readonly pictures: Pictures;
+  private readonly pdfs: ConvertedPdfs;
   private closing: Promise<void> | undefined;
   /**
    * Resolves once the quotas include every file that existed at startup. Until then they include only the
@@ -105,9 +106,9 @@ export class Spool {
     parts: SpoolParts,
     directory: DirectorySync,
     numbers: JobNumbers,
-    ids: readonly JobId[],
-    pictureIds: readonly JobId[],
+    idsOf: (kind: FileKind) => readonly JobId[],
   ) {
+    const ids = idsOf("job");
     this.directory = parts.directory;
     this.keys = deriveSpoolKeys(parts.boxKey);
     this.smallFiles = new SmallFileWriter(parts.directory, this.keys, parts.clock);
@@ -116,12 +117,13 @@ export class Spool {
     this.entriesSync = directory;
     this.numbers = numbers;
     this.handed = new HandOvers(directory, (id) => this.path(id, "handed"));
-    this.pictures = new Pictures({
+    const beside = {
       keys: this.keys,
       random: parts.random,
-      pathOf: (id, kind) => this.path(id, kind),
-      ids: pictureIds,
-    });
+      documentPath: (id: JobId) => this.path(id, "job"),
+    };
+    this.pictures = new Pictures({ ...beside, path: (id) => this.path(id, "picture") }, idsOf("picture"));
+    this.pdfs = new ConvertedPdfs({ ...beside, path: (id) => this.path(id, "pdf") }, idsOf("pdf"));
     this.entries = new Map(ids.map((id) => [id, undefined]));
     this.room = new SpoolQuota(parts.limits, parts.clock, async () => {
       const { bavail, bsize } = await statfs(parts.directory);
@@ -140,17 +142,17 @@ export class Spool {
         await withFile(dirname(parts.directory), "r", sync);
       await WriteAheadLog.recover(parts.directory, parts.clock, parts.random);
       const names = await readdir(parts.directory);
-      const idsOf = (kind: keyof typeof suffix): JobId[] =>
+      const idsOf = (kind: FileKind): JobId[] =>
         names
           .filter((name) => name.endsWith(suffix[kind]))
           .map((name) => name.slice(0, -suffix[kind].length) as JobId);
-      const ids = idsOf("job");
       const numbers = await JobNumbers.open(join(parts.directory, "numbers"));
       const { type } = await statfs(parts.directory);
       const directory = new DirectorySync(await open(parts.directory, "r"), syncsEntryWithFile(type));
       await directory.sync();
-      const spool = new Spool(parts, directory, numbers, ids, idsOf("picture"));
-      for (const id of idsOf("picture")) if (!spool.entries.has(id)) await spool.pictures.remove(id);
+      const spool = new Spool(parts, directory, numbers, idsOf);
+      for (const id of [...idsOf("picture"), ...idsOf("pdf")])
+        if (!spool.entries.has(id)) await spool.removeSideFiles(id);
       await spool.handed.read(names);
       await spool.room.refresh();
       return spool;
@@ -189,9 +191,33 @@ export class Spool {
     return isRefusal(writer) ? writer : ((await writer.startDurable()) ?? writer);
   }
 
-  /** Streams a document, verifying it on the way. Throws Fault data-damaged. */
-  read(id: JobId): AsyncIterable<Uint8Array> {
-    return readDocument(this.path(id, "job"), id, this.keys);
+  /**
+   * Streams a document, or its `pdf`, verifying it on the way. For another box's job and for a reprint, that PDF
+   * is the job's only file. Throws Fault data-damaged.
+   */
+  read(id: JobId, pdf?: FileDigest): AsyncIterable<Uint8Array> {
+    return pdf && this.pdfs.has(id)
+      ? this.pdfs.read(id, pdf.hash)
+      : readDocument(this.path(id, "job"), id, this.keys, pdf?.hash);
+  }
+
+  /** Durably stores the PDF that a document was converted to. Returns undefined if it has no room. */
+  async keepPdf(id: JobId, pdf: AsyncIterable<Uint8Array>, bytes: number): Promise<FileDigest | undefined> {
+    if (!this.entries.get(id)) await this.counted;
+    const before = this.entries.get(id);
+    if (!before || this.room.refuses(before.person, 0, bytes)) return undefined;
+    try {
+      const digest = await this.pdfs.keep(id, pdf);
+      await this.entriesSync.syncNewEntry();
+      const after = await this.countOne(id);
+      if (!after || !this.entries.has(id)) return undefined;
+      this.entries.set(id, after);
+      this.room.take(before.person, after.cost - before.cost);
+      return digest;
+    } catch (error) {
+      this.log.warn("PDF not kept", { job: id, error });
+      return undefined;
+    }
   }
 
   /** Stores a picture of the job's first page, if the disk has room to spare. */
@@ -201,6 +227,11 @@ export class Spool {
     await this.pictures
       .keep(id, png)
       .catch((error: unknown) => this.log.warn("picture not kept", { job: id, error }));
+  }
+
+  async copyPicture(from: JobId, to: JobId): Promise<void> {
+    const png = await this.pictures.read(from);
+    if (png) await this.keepPicture(to, png);
   }
 
   /**
@@ -231,7 +262,7 @@ export class Spool {
       const existed = await destroyFile(this.path(id, "job"), async () => {
         await removeDelivery(this.path(id, "delivery"));
         await removeDelivery(this.path(id, "handed"));
-        await this.pictures.remove(id);
+        await this.removeSideFiles(id);
       });
       if (existed) await this.entriesSync.sync();
     } catch (error) {
@@ -326,6 +357,11 @@ export class Spool {
     return writer;
   }
 
+  private async removeSideFiles(id: JobId): Promise<void> {
+    await this.pictures.remove(id);
+    await this.pdfs.remove(id);
+  }
+
   private tagOf(person: string): string {
     const known = this.tags.get(person);
     if (known !== undefined) return known;
@@ -361,14 +397,15 @@ export class Spool {
         withFile(path, "r", (file) => readUpTo(file, 0, slotBytes)),
         stat(path),
       ]);
-      return { person: readSlotSenderTag(slot) ?? "", cost: roundUpToBlocks(size) };
+      const pdfCost = this.pdfs.has(id) ? roundUpToBlocks((await stat(this.path(id, "pdf"))).size) : 0;
+      return { person: readSlotSenderTag(slot) ?? "", cost: roundUpToBlocks(size) + pdfCost };
     } catch (error) {
       if (!isMissing(error)) this.log.warn("spool file not counted", { job: id, error });
       return undefined;
     }
   }
 
-  private path(id: JobId, kind: keyof typeof suffix): string {
+  private path(id: JobId, kind: FileKind): string {
     assert(/^[\w-]{1,64}$/.test(id), "a job's id is a file's name");
     return `${this.directory}/${id}${suffix[kind]}`;
   }
@@ -378,5 +415,7 @@ const suffix = {
   job: jobSuffix,
   delivery: ".delivery",
   handed: handedSuffix,
-  picture: pictureSuffix,
+  picture: ".picture",
+  pdf: ".converted",
 } as const;
+type FileKind = keyof typeof suffix;

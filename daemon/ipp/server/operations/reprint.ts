@@ -1,7 +1,7 @@
 // Reprints a finished job (RFC 8011 §4.3.7, RFC 3998 §4.1, PWG 5100.11 §5.6), if the box is set to keep
 // printed documents for a while. The reprint is a new job with its own charge. The original job stays in the
 // ledger.
-import { isEnded, isUnowned, pickCarriedFields } from "../../../domain/jobs/job.ts";
+import { isEnded, isUnowned, pickCarriedFields, printedFileOf } from "../../../domain/jobs/job.ts";
 import { booleanOf } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { senderOfCall } from "../call-identity.ts";
@@ -30,7 +30,7 @@ const createReprintOperation =
     // caller must not get the document as a job of their own.
     if (isUnowned(job) || (sender && sender.user !== job.sender.user))
       return statusResponse(statuses.notAuthorized, "This job is somebody else's.");
-    const document = context.service.printed(job.id);
+    const document = context.service.printed(job.id, job.document?.pdf);
     if (queue === undefined || sender === undefined || document === undefined || job.document === undefined)
       return statusResponse(
         statuses.notPossible,
@@ -53,13 +53,14 @@ const createReprintOperation =
       ticket,
       heldByClient,
       title: job.title,
+      copyOf: job,
       ...carriedOver,
       ...pickCarriedFields(requested),
     };
     return buildJobResponse(
       call,
       context,
-      await context.service.submit(submission, job.document.format, document),
+      await context.service.submit(submission, printedFileOf(job.document).format, document),
       ignored,
     );
   };

@@ -1,6 +1,5 @@
-// Converts formats that printers cannot read to PDF, between release and delivery. The spool keeps only the
-// original; the PDF is kept until the printer has it. PostScript can draw something different on a
-// second run, so the pages are compared with those that were priced.
+// Converts a document to PDF between release and delivery, if the spool keeps no PDF of it. A second conversion
+// can draw something different, so the pages are compared with those that were priced.
 import {
   type DocumentFacts,
   type DocumentFormat,

@@ -1,6 +1,6 @@
-// Converts a document to PDF. This happens twice: when the document is inspected, and again for printing. The
-// code runs in a sandboxed inspector process, which has no network and little memory. Each converter program
-// that it starts gets tighter limits, and can write only to the inspector's in-memory folder.
+// Converts a document to PDF. The code runs in a sandboxed inspector process, which has no network and little
+// memory. Each converter program that it starts gets tighter limits, and can write only to the inspector's
+// in-memory folder.
 import { type DocumentFormat, officeFormats, xpsFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {

@@ -30,7 +30,8 @@ export interface Inspection {
   /**
    * Inspects a document. `open` may be called several times. `onFirstPage` receives a PNG thumbnail of page 1 if it
    * can be rendered. Throws Fault overloaded if the queue is full, the signal's reason, or any error of the
-   * stream. `commands` are those of the driver that the document's queue is tied to.
+   * stream. `commands` are those of the driver that the document's queue is tied to. `onPdf` may read the PDF that
+   * the document was converted to, until it resolves.
    */
   inspect(
     format: DocumentFormat,
@@ -39,11 +40,11 @@ export interface Inspection {
     signal?: AbortSignal,
     onFirstPage?: (png: Uint8Array) => void,
     commands?: readonly DriverCommand[],
+    onPdf?: (pdf: HeldDocument) => Promise<void>,
   ): Promise<DocumentFacts | Refusal>;
   /**
-   * Converts a document to a PDF for printing. The PDF is inspected again, because a PostScript program can
-   * draw something other than what was priced. The caller must close the PDF. This does not queue behind
-   * other inspections, because a user is waiting at the printer.
+   * Converts a document to a PDF for printing, and inspects that. The caller must close the PDF. This does not
+   * queue behind other inspections, because a user is waiting at the printer.
    */
   toPdf(
     format: DocumentFormat,
@@ -237,11 +238,18 @@ export function createInspection(options: InspectionOptions): Inspection {
       await queue.run(task, (turn) => inspect(task, turn)).catch(refuseForMemory);
       return png;
     },
-    async inspect(format, open, size, signal, firstPage, commands) {
+    async inspect(format, open, size, signal, firstPage, commands, onPdf) {
       const heldBytes = isHeldWhole(format) ? size : 0;
       if (heldBytes > settings.maxBytes) return refuse("document-too-large", { bytes: size });
       const task = { ...(await sizeTask(format, open, heldBytes)), firstPage, commands };
-      return queue.run({ bytes: task.bytes, signal }, (turn) => inspect(task, turn)).catch(refuseForMemory);
+      const work = async (turn: AbortSignal) => {
+        if (!onPdf) return inspect(task, turn);
+        const converted = await convert(task, turn);
+        if (isRefusal(converted)) return converted;
+        await onPdf(converted.pdf).finally(() => converted.pdf.close());
+        return converted.facts;
+      };
+      return queue.run({ bytes: task.bytes, signal }, work).catch(refuseForMemory);
     },
     async toPdf(format, open, size, signal) {
       if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });

@@ -215,7 +215,7 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   if (!job) return notFound;
   if (job.reservation !== undefined) return notPossible;
   const inspected = fitProblemToLevel(view, command.document);
-  const { facts, problem: found, ...document } = inspected;
+  const { facts, problem: found, pdf, ...document } = inspected;
   // A raw queue or a tracked queue is allowed to print a document whose pages cannot be counted. That does
   // not apply to a document that was counted earlier and has since been damaged in the spool.
   const mayPass =
@@ -224,11 +224,13 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   const arrival = mayPass
     ? describeArrival(job.ticket, { format: document.format, facts }, queue)
     : undefined;
+  // The queue may have begun to pass originals on while the document was inspected.
+  const kept = arrival?.facts.original ? {} : defined({ pdf });
   const described = toHeldJob({
     ...defined({ activity: command.account }),
     ...job,
     ...(arrival
-      ? { ticket: arrival.ticket, document: { ...document, facts: arrival.facts } }
+      ? { ticket: arrival.ticket, document: { ...document, ...kept, facts: arrival.facts } }
       : { document: inspected }),
   });
   view.put(keys.job(job.id), described);
