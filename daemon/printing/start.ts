@@ -1,5 +1,6 @@
 // Builds and starts the printing components of a box, from intake to delivery. The order matters: what the
 // previous run left behind is recovered before any new job is accepted.
+import { officeLocale } from "./documents/convert/office-locale.ts";
 import { join } from "node:path";
 import type { Config } from "../../config/index.ts";
 import type { DocumentFormat } from "../domain/jobs/document.ts";
@@ -249,12 +250,13 @@ function createArrivals(
   });
 }
 
-function startInspection({ config, clock, log, shutdown }: PrintingParts): Inspection {
+function startInspection({ config, clock, log, shutdown, zone }: PrintingParts): Inspection {
   const { workers, ...inspect } = config.inspect;
   const inspection = createInspection({
     clock,
     log: log.child("inspect"),
     settings: { ...inspect, inspectors: workers },
+    place: () => ({ locale: officeLocale(config.language), zone }),
   });
   shutdown.add("inspection", () => inspection.close());
   return inspection;

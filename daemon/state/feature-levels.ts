@@ -322,6 +322,9 @@ export const hasLevel = (state: { get(key: typeof keys.meta): Meta | undefined }
  */
 export const questionsFrom = 5;
 
+/** The facts of an office document say where its layout differs from its author's. */
+export const reflowFrom = 5;
+
 /** Changes of size are part of what a release agrees to. An older box has no words for them. */
 export const sizeChangesFrom = 4;
 

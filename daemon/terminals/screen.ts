@@ -1,7 +1,7 @@
 // Describes what a terminal shows, as plain JSON. Text screens, two-line displays and the browser are all
 // drawn from it. It never contains a secret, nor any digit of a sign-in code.
 import type { CopierSessionTotals } from "../domain/printers/copier.ts";
-import type { ColorMode, PageLayout, Sides } from "../domain/jobs/document.ts";
+import type { ColorMode, PageLayout, Reflow, Sides } from "../domain/jobs/document.ts";
 import type { Finishing } from "../domain/jobs/finishings.ts";
 import type { JobId, PrinterName, QueueName, TerminalName } from "../domain/ids.ts";
 import type { RestView } from "../domain/jobs/job-rest.ts";
@@ -99,6 +99,7 @@ export interface RowView {
   readonly resized?: readonly SizeChange[];
   /** Set if the box cannot draw the pages, so that their colour is estimated for the price. */
   readonly colorEstimated?: true;
+  readonly reflow?: Reflow;
   /** Set if the box that holds the document is unreachable, so that no printer can print it now. */
   readonly away?: AwayBox;
   /** Changes that the site's rules make to the job. */

@@ -41,7 +41,7 @@ import {
 import { printingPages, resultPages } from "./two-line-printing.ts";
 import { missingPages, walkUpPages, wordingOf } from "./walk-up-text.ts";
 import { wayTexts } from "./ways-text.ts";
-import { listOtherOmissions, sizeSentences } from "../words/size-change.ts";
+import { listOtherOmissions, reflowSentences, sizeSentences } from "../words/size-change.ts";
 
 /**
  * Draws a screen as one or more two-line pages. The first page says which screen the user is on and what the
@@ -261,6 +261,7 @@ function outlookPages(row: RowView, viewer: Viewer): TwoLines[] {
       ? [[name, say(language, "pad.standing")] as const, ...sentencePages(reasonsText(viewer, stopped))]
       : []),
     ...sizeSentences(language, row.resized).flatMap((sentence) => sentencePages(sentence)),
+    ...reflowSentences(language, row.reflow).flatMap((sentence) => sentencePages(sentence)),
     ...listOtherOmissions(row).map((option): TwoLines => [name, say(language, `pad.leaves-out.${option}`)]),
     ...(row.colorEstimated ? sentencePages(say(language, "job.color-estimated.short")) : []),
     ...ruled.flatMap((change) => sentencePages(say(language, `rule.becomes.${change}`))),

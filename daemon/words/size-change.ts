@@ -1,4 +1,5 @@
-// Says how a print differs from its document: in size, and in the options that its printer leaves out.
+// Says how a print differs from its document: in size, in layout, and in the options that its printer leaves out.
+import type { Reflow } from "../domain/jobs/document.ts";
 import { parseSizeChanges, type SizeChange } from "../domain/jobs/size-change.ts";
 import type { OmittedOption } from "../domain/jobs/ticket-adaptation.ts";
 import { fill, type Language } from "./say.ts";
@@ -18,7 +19,17 @@ export const sizeSentences = (language: Language, changes: readonly SizeChange[]
 export const sizeText = (language: Language, encoded: string): string =>
   sizeSentences(language, parseSizeChanges(encoded)).join(" ");
 
+/** Warns that an office document does not look as its author saw it, and advises a PDF. */
+export function reflowSentences(language: Language, { pages, replacedFont }: Reflow = {}): string[] {
+  const signs = [
+    ...(pages ? [fill(language, "job.reflow.pages", { n: pages.stated, counted: pages.counted })] : []),
+    ...(replacedFont ? [fill(language, "job.reflow.font", {})] : []),
+  ];
+  return signs.length === 0 ? [] : [[...signs, fill(language, "job.reflow.advice", {})].join(" ")];
+}
+
 interface Differences {
+  readonly reflow?: Reflow | undefined;
   readonly leavesOut?: readonly OmittedOption[] | undefined;
   readonly resized?: readonly SizeChange[] | undefined;
 }
@@ -37,6 +48,7 @@ export const differenceSentences = (
   differences: Differences,
 ): string[] => [
   ...sizeSentences(language, differences.resized),
+  ...reflowSentences(language, differences.reflow),
   ...listOtherOmissions(differences).map((option) =>
     fill(language, `screen.leaves-out.${option}`, { printer }),
   ),

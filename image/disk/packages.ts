@@ -5,6 +5,7 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { link, mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { OfficePackage } from "../../daemon/printing/documents/convert/pdf-converters.ts";
 import type { Architecture } from "../architectures.ts";
 import { digestOf } from "../build-command.ts";
 
@@ -85,8 +86,17 @@ export const containerPackages = [
   "tzdata",
   ...ocrPackages,
 ] as const;
-/** Packages for Word, Excel and PowerPoint documents. */
-export const officePackages = ["libreoffice-calc", "libreoffice-impress", "libreoffice-writer"] as const;
+/** Packages for Word, Excel and PowerPoint documents. The compiler holds them to those that `quoin doctor` looks for. */
+export const officePackages = Object.keys({
+  "fonts-crosextra-caladea": "Cambria",
+  "fonts-crosextra-carlito": "Calibri and Aptos",
+  "fonts-liberation": "Arial, Times New Roman and Courier New",
+  "fonts-urw-base35": "other fonts",
+  "libreoffice-calc": "spreadsheets",
+  "libreoffice-impress": "slides",
+  "libreoffice-math": "equations",
+  "libreoffice-writer": "texts",
+} satisfies Record<OfficePackage, string>);
 /** Packages for showing a terminal on a touch screen. */
 export const touchPackages = ["cage", "chromium", "libgl1-mesa-dri", "seatd"] as const;
 

@@ -33,6 +33,7 @@ export const debianPackages = {
   ipptool: "cups-ipp-utils", // the conformance suites for our own server
   localc: "libreoffice-calc", // converts spreadsheets
   loimpress: "libreoffice-impress", // converts slides
+  lomath: "libreoffice-math", // draws equations
   lp: "cups-client", // a standard print client
   lpadmin: "cups-client",
   "mkfs.xfs": "xfsprogs", // a file system that can simulate a power cut
@@ -72,6 +73,10 @@ export const debianPackages = {
   xfs_io: "xfsprogs",
   zbarimg: "zbar-tools", // reads QR codes
   "truetype/dejavu/DejaVuSansMono.ttf": "fonts-dejavu-core", // sets plain text
+  // Substitutes for Microsoft's fonts.
+  "truetype/crosextra/Caladea-Regular.ttf": "fonts-crosextra-caladea",
+  "truetype/crosextra/Carlito-Regular.ttf": "fonts-crosextra-carlito",
+  "truetype/liberation/LiberationSans-Regular.ttf": "fonts-liberation",
   // Fonts for names in other scripts, by their files.
   "truetype/noto/NotoSansTamil-Regular.ttf": "fonts-noto-core",
   "truetype/wqy/wqy-microhei.ttc": "fonts-wqy-microhei",

@@ -46,6 +46,7 @@ test("every problem that the box's health check can report links to a console pa
       command === undefined ? [] : [[code, command]],
     ),
   );
+  commands.delete("office-incomplete"); // depends on what this machine has installed
   assert.deepEqual(Object.fromEntries(commands), {
     "device-package": "apt install udev",
     "no-engine": "apt install poppler-utils",
@@ -53,7 +54,8 @@ test("every problem that the box's health check can report links to a console pa
   });
   // Add by hand the problem codes that this test cannot trigger. The box never reports them together with the
   // other problems of the same kind.
-  for (const code of ["no-poppler", "sandbox-limits", "sandbox-network"]) commands.set(code, "");
+  for (const code of ["no-poppler", "office-incomplete", "sandbox-limits", "sandbox-network"])
+    commands.set(code, "");
   const all = await codes();
   assert.ok(all.length > 35, `${all.length} codes were read`);
   const lost = all.filter((code) => findFix(code, "hall") === undefined && !commands.has(code));

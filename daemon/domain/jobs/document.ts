@@ -92,6 +92,14 @@ export interface RasterFacts {
   readonly landscapeWidth?: number;
 }
 
+/** Signs that an office document is laid out otherwise than its author saw it. */
+export interface Reflow {
+  /** Set if the box gets another number of pages than the file states. */
+  readonly pages?: { readonly stated: number; readonly counted: number };
+  /** Set if some text is in a font that has no substitute of its measures. */
+  readonly replacedFont?: true;
+}
+
 /**
  * What inspecting a document found. `pages` are the document's own, before copies, page ranges and several
  * pages per side are applied.
@@ -112,6 +120,7 @@ export interface DocumentFacts extends OddSizeFacts {
   readonly across?: true;
   /** Set if the pages were counted without rendering. A charge based on this count is not verified. */
   readonly estimated?: true;
+  readonly reflow?: Reflow;
   /** Settings that a printer driver wrote into the file; absent if there are no relevant ones. */
   readonly driver?: DriverSettings;
   /**

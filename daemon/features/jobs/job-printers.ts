@@ -23,7 +23,7 @@ import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { describeColorElsewhere, lacksColorRight } from "./color-elsewhere.ts";
 import type { JobPlace } from "./routes/jobs.ts";
-import { differenceSentences } from "../../words/size-change.ts";
+import { differenceSentences, reflowSentences } from "../../words/size-change.ts";
 
 /**
  * Lists a job's printers, best first. First come those that can print the job now and exactly as
@@ -53,6 +53,10 @@ export function printersForJob(
         quotes.map((quote, n) => ({ quote, title: printerDisplayName(core, printers[n] as PrinterName) })),
       )
     : undefined;
+  // The layout is the same at every printer, so it is added after they are ranked.
+  const reflow = reflowSentences(language, job.document?.facts?.reflow);
+  const withReflow = (place: JobPlace): JobPlace =>
+    reflow.length === 0 ? place : { ...place, otherwise: [...(place.otherwise ?? []), ...reflow] };
   return printers
     .map((printer, n): JobPlace => {
       const explanation = explanations[n] as Explanation;
@@ -81,7 +85,8 @@ export function printersForJob(
             ...(quote.ruled?.approvers ? describeApproval(core, job, printer, language) : {}),
           };
     })
-    .sort((a, b) => rankOf(a) - rankOf(b) || (a.price ?? 0) - (b.price ?? 0));
+    .sort((a, b) => rankOf(a) - rankOf(b) || (a.price ?? 0) - (b.price ?? 0))
+    .map(withReflow);
 }
 
 /** Returns the black-and-white price, if the printer refuses the job only because of its colour. */

@@ -93,10 +93,14 @@ export function guessOfficeFormat(start: Uint8Array): DocumentFormat | undefined
  * Says whether an OpenDocument file is password-protected, in which case its manifest describes the
  * encryption (ODF 1.3 part 2 §4.4).
  */
-export function isLockedArchive(archive: Uint8Array): boolean {
-  const manifest = readEntries(archive).find(({ name }) => name === "META-INF/manifest.xml");
-  return /<(?:\w+:)?encryption-data\b/.test(manifest?.read() ?? "");
-}
+export const isLockedArchive = (archive: Uint8Array): boolean =>
+  /<(?:\w+:)?encryption-data\b/.test(readEntryText(archive, "META-INF/manifest.xml"));
+
+/** Returns the content of an entry; empty if there is none of that name. */
+export const readEntryText = (archive: Uint8Array, entry: string): string =>
+  readEntries(archive)
+    .find(({ name }) => name === entry)
+    ?.read() ?? "";
 
 /** Lists the entries that begin in these bytes; none if they are no archive. */
 export const listEntryNames = (start: Uint8Array): string[] =>

@@ -88,6 +88,12 @@ export const labels = {
   "job.twice": "sent twice",
   "job.color-estimated": "The colour of these pages cannot be checked.[[ It is estimated for the price.]]",
   "job.color-estimated.short": "colour estimated",
+  "job.reflow.pages": {
+    one: "This file says it has {n} page. Here it has {counted}.",
+    other: "This file says it has {n} pages. Here it has {counted}.",
+  },
+  "job.reflow.font": "A font is replaced, so lines may move.",
+  "job.reflow.advice": "To keep your layout, send a PDF.",
   "refused.job-sent-twice": "You just sent the same document. Print this one only if you want it twice.",
 
   "mode.direct": "direct",

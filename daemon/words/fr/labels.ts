@@ -91,6 +91,12 @@ export const labels: Translation<typeof english> = {
   "job.color-estimated":
     "La couleur de ces pages ne peut pas être vérifiée.[[ Elle est estimée pour le prix.]]",
   "job.color-estimated.short": "couleur estimée",
+  "job.reflow.pages": {
+    one: "Ce fichier indique {n} page. Ici, il en fait {counted}.",
+    other: "Ce fichier indique {n} pages. Ici, il en fait {counted}.",
+  },
+  "job.reflow.font": "Une police est remplacée : des lignes peuvent bouger.",
+  "job.reflow.advice": "Pour garder votre mise en page, envoyez un PDF.",
   "refused.job-sent-twice":
     "Vous venez d'envoyer le même document. Imprimez celui-ci seulement si vous en voulez deux.",
 

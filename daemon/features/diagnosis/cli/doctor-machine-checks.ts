@@ -12,6 +12,7 @@ import { fill } from "../../../words/say.ts";
 import type { FindingView } from "../routes/status.ts";
 import { checkDataDirectory } from "../findings/data-directory.ts";
 import { type FindingFacts, urgentFinding } from "../findings/finding.ts";
+import { checkOfficePackages } from "../findings/machine.ts";
 
 const adviceFinding = (code: string, facts: FindingFacts["facts"] = {}): FindingFacts => ({
   level: "advice",
@@ -79,7 +80,7 @@ async function checkClock(now: number, language: Language): Promise<FindingFacts
 }
 
 async function checkTools(): Promise<FindingFacts[]> {
-  const findings: FindingFacts[] = [];
+  const findings = await checkOfficePackages();
   if ((await findProgram("pdftoppm")) === undefined) findings.push(adviceFinding("no-poppler"));
   const level = rateSandbox(await findSandbox());
   if (level !== "full") findings.push(adviceFinding(`sandbox-${level}`));

@@ -2,6 +2,7 @@
 import type { Core } from "../../../core.ts";
 import { ownTrustOf } from "../../../domain/boxes/clock-trust.ts";
 import { dayMs } from "../../../domain/time-units.ts";
+import { listMissingOfficePackages } from "../../../printing/documents/convert/pdf-converters.ts";
 import { printAddress } from "../../../runtime/addresses.ts";
 import { formatDate } from "../../../words/format.ts";
 import type { Language } from "../../../words/say.ts";
@@ -57,6 +58,19 @@ export function* checkSettings({ settings: { undone, waits } }: Core): Iterable<
 export function* checkClock({ clock }: BoxStatus): Iterable<FindingFacts> {
   const trust = ownTrustOf(clock);
   if (!trust.trusted) yield { level: trust.why === "unset" ? "advice" : "needs", code: `time-${trust.why}` };
+}
+
+export async function checkOfficePackages(): Promise<FindingFacts[]> {
+  const packages = (await listMissingOfficePackages()).join(" ");
+  if (packages === "") return [];
+  return [
+    {
+      level: "advice",
+      code: "office-incomplete",
+      facts: { packages },
+      command: buildInstallCommand(packages),
+    },
+  ];
 }
 
 export function* checkMachine(

@@ -139,6 +139,8 @@ export const box = {
   "doctor.no-engine.remedy": "apt install poppler-utils, then restart the box.",
   "doctor.no-poppler": "Poppler is missing: large documents are checked more slowly.",
   "doctor.no-poppler.remedy": "apt install poppler-utils",
+  "doctor.office-incomplete": "Some office documents are refused or change layout: packages are missing.",
+  "doctor.office-incomplete.remedy": "apt install {packages}, then restart the box.",
   "doctor.sandbox-none": "Documents are checked without memory and time limits.",
   "doctor.sandbox-none.remedy": "apt install util-linux",
   "doctor.sandbox-limits": "Checking documents isn't cut off from the network.",

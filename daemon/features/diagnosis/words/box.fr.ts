@@ -152,6 +152,9 @@ export const box: Translation<typeof english> = {
   "doctor.no-engine.remedy": "apt install poppler-utils, puis redémarrez le boîtier.",
   "doctor.no-poppler": "Poppler manque : les gros documents sont analysés plus lentement.",
   "doctor.no-poppler.remedy": "apt install poppler-utils",
+  "doctor.office-incomplete":
+    "Des paquets manquent : certains documents bureautiques sont refusés ou mal mis en page.",
+  "doctor.office-incomplete.remedy": "apt install {packages}, puis redémarrez le boîtier.",
   "doctor.sandbox-none": "Les documents sont analysés sans limite de mémoire ni de temps.",
   "doctor.sandbox-none.remedy": "apt install util-linux",
   "doctor.sandbox-limits": "L'analyse des documents n'est pas coupée du réseau.",

@@ -13,7 +13,21 @@ export type PdfLimits = Omit<ConverterLimits, "onStderr"> & {
   readonly asks?: (settings: FileSettings) => void;
   /** Width and height in points of pages that name no size themselves. Default: A4. */
   readonly paper?: PaperSize;
+  readonly place?: OfficePlace | undefined;
+  readonly onLayout?: (layout: OfficeLayout) => void;
 };
+
+/** What converting an office document shows of its author's layout. */
+export interface OfficeLayout {
+  readonly statedPages?: number | undefined;
+  readonly replacedFont?: boolean;
+}
+
+/** The locale and the time zone in which an office document is laid out. */
+export interface OfficePlace {
+  readonly locale: string;
+  readonly zone: string;
+}
 
 type ConversionOutput = Iterable<Uint8Array> | HeldDocument | Refusal;
 
@@ -22,5 +36,5 @@ export type Converter = (
   path: string,
   sandbox: Sandbox,
   limits: PdfLimits,
-  converterPaths: PdfConverters["found"],
+  converters: PdfConverters,
 ) => ConversionOutput | Promise<ConversionOutput>;

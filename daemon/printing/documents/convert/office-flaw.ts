@@ -3,7 +3,7 @@
 import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import type { RefusalCode } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
-import { detectOfficeFormat, isLockedArchive } from "../office-archive.ts";
+import { detectOfficeFormat, isLockedArchive, readEntryText } from "../office-archive.ts";
 import { type CompoundFile, openCompoundFile } from "./compound-file.ts";
 
 /**
@@ -21,6 +21,14 @@ export function detectOfficeProtection(document: HeldDocument): RefusalCode | un
   if (file === undefined) return undefined;
   if (rightsEntries.some((name) => file.names.includes(name))) return "document-protected";
   return isLocked(file) ? "document-locked" : undefined;
+}
+
+/** Says whether a Word document has equations. A long text is not unpacked, but its table of fonts names theirs. */
+export function hasEquations(document: HeldDocument): boolean {
+  const bytes = document.slice(0, document.length);
+  return ["document", "fontTable"].some((part) =>
+    /:oMath\b|"Cambria Math"/.test(readEntryText(bytes, `word/${part}.xml`)),
+  );
 }
 
 /**

@@ -1,14 +1,19 @@
 // Converts text documents, spreadsheets and slides to PDF with LibreOffice, if it is installed. Each run has
 // a throwaway profile, no macros and a bubblewrap sandbox, because a document can include any file that
 // LibreOffice is able to read.
-import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type Sandbox, scratchFolder } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
-import { type ConverterLimits, runConverter } from "./converter-program.ts";
-import { detectOfficeProtection, diagnoseOfficeFailure } from "./office-flaw.ts";
+import { detectOfficeFormat } from "../office-archive.ts";
+import type { PdfLimits } from "./converter-interface.ts";
+import { runConverter } from "./converter-program.ts";
+import { detectOfficeProtection, diagnoseOfficeFailure, hasEquations } from "./office-flaw.ts";
+import { hasReplacedFont, writeOfficeFonts } from "./office-fonts.ts";
+import type { PdfConverters } from "./pdf-converters.ts";
+import { readStatedPages } from "./stated-pages.ts";
+import { setWorkbookPaper } from "./workbook-paper.ts";
 
 const folder = join(scratchFolder, "office");
 const profile = join(folder, "profile");
@@ -17,28 +22,49 @@ const source = join(folder, "document");
 /** LibreOffice needs this much for a long spreadsheet; a letter takes six seconds of CPU time. */
 const limits = { addressBytes: 2 * 1024 * 1024 * 1024, cpuSeconds: 60 };
 
-const scriptingSetting = (name: string, value: string): string =>
-  `<item oor:path="/org.openoffice.Office.Common/Security/Scripting"><prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop></item>`;
-const settings = `<?xml version="1.0" encoding="UTF-8"?>
-<oor:items xmlns:oor="http://openoffice.org/2001/registry">${scriptingSetting("DisableMacrosExecution", "true")}${scriptingSetting("MacroSecurityLevel", "3")}</oor:items>`;
+const setting = (path: string, name: string, value: string): string =>
+  `<item oor:path="/org.openoffice.${path}"><prop oor:name="${name}" oor:op="fuse"><value>${value}</value></prop></item>`;
 
-const pieceBytes = 1024 * 1024;
+function writeProfile(locale: string): void {
+  const settings = [
+    setting("Office.Common/Security/Scripting", "DisableMacrosExecution", "true"),
+    setting("Office.Common/Security/Scripting", "MacroSecurityLevel", "3"),
+    // Decides dates, numbers and paper wherever a document leaves them to the computer.
+    setting("Setup/L10N", "ooSetupSystemLocale", locale),
+  ];
+  writeOfficeFonts(join(profile, "user", "fonts"));
+  writeFileSync(
+    join(profile, "user", "registrymodifications.xcu"),
+    `<oor:items xmlns:oor="http://openoffice.org/2001/registry">${settings.join("")}</oor:items>`,
+  );
+}
+
+const defaultPlace = { locale: "en-GB", zone: "UTC" };
+
+/** Writes the file that LibreOffice opens, and returns the number of pages that it states. */
+function writeSource(bytes: Uint8Array): number | undefined {
+  const isWorkbook = detectOfficeFormat(bytes)?.endsWith("spreadsheetml.sheet");
+  writeFileSync(source, (isWorkbook && setWorkbookPaper(bytes)) || bytes);
+  return readStatedPages(bytes);
+}
 
 export async function convertOfficeToPdf(
   document: HeldDocument,
   program: string,
   sandbox: Sandbox,
-  { maxBytes }: ConverterLimits,
-  canRead: (format: DocumentFormat) => boolean,
+  { maxBytes, place = defaultPlace, onLayout }: PdfLimits,
+  { found, lacksMath }: PdfConverters,
 ): Promise<Iterable<Uint8Array> | Refusal> {
   const protection = detectOfficeProtection(document);
   if (protection) return refuse(protection);
+  // Without Math, LibreOffice leaves equations out and reports nothing.
+  if (lacksMath && hasEquations(document)) return refuse("document-format-not-supported");
   try {
-    mkdirSync(join(profile, "user"), { recursive: true });
-    writeFileSync(join(profile, "user", "registrymodifications.xcu"), settings);
-    for (let at = 0; at < document.length; at += pieceBytes)
-      appendFileSync(source, document.slice(at, at + pieceBytes));
+    writeProfile(place.locale);
+    const statedPages = writeSource(document.slice(0, document.length));
     const args = [
+      `TZ=${place.zone}`,
+      program,
       "--headless",
       "--norestore",
       "--nologo",
@@ -48,17 +74,19 @@ export async function convertOfficeToPdf(
       "--outdir",
       folder,
     ];
-    const output = await runConverter(sandbox, program, [...args, source], document, {
+    const output = await runConverter(sandbox, "env", [...args, source], document, {
       ...limits,
       maxBytes,
     });
     if (isRefusal(output)) return output;
     output.close();
-    return [readFileSync(`${source}.pdf`)];
+    const pdf = readFileSync(`${source}.pdf`);
+    onLayout?.({ statedPages, replacedFont: hasReplacedFont(pdf) });
+    return [pdf];
   } catch (error) {
     // LibreOffice exits with 0 even when it converted nothing.
     if (error instanceof Error && "code" in error && error.code === "ENOENT")
-      return refuse(diagnoseOfficeFailure(document, canRead));
+      return refuse(diagnoseOfficeFailure(document, (format) => found[format] !== undefined));
     throw error;
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -9,6 +9,9 @@ import { findProgram, hasScratch, type Sandbox } from "../../../runtime/sandbox.
 /** Font of Debian's fonts-dejavu-core. */
 export const textFont = "/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf";
 
+/** The folder of Carlito and Caladea. */
+export const crosextraFolder = "/usr/share/fonts/truetype/crosextra";
+
 /**
  * The converters to PDF that this machine has: the full path for each document format. It can be serialised
  * as JSON.
@@ -16,6 +19,8 @@ export const textFont = "/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf";
 export interface PdfConverters {
   readonly sandbox: Sandbox;
   readonly found: Readonly<Partial<Record<DocumentFormat, string>>>;
+  /** Set if LibreOffice lacks its part for equations. */
+  readonly lacksMath?: boolean;
 }
 
 interface Requirements {
@@ -89,5 +94,31 @@ export async function findPdfConverters(sandbox: Sandbox): Promise<PdfConverters
   const found = await Promise.all(
     Object.entries(requirementsByFormat).map(async ([format, each]) => [format, await find(each)] as const),
   );
-  return { sandbox, found: Object.fromEntries(found.filter(([, path]) => path !== undefined)) };
+  return {
+    sandbox,
+    found: Object.fromEntries(found.filter(([, path]) => path !== undefined)),
+    lacksMath: (await listMissingOfficePackages()).includes("libreoffice-math"),
+  };
+}
+
+/** Debian's packages for office documents, each with a library of LibreOffice or a font that it installs. */
+const officePackageFiles = {
+  "fonts-crosextra-caladea": `${crosextraFolder}/Caladea-Regular.ttf`,
+  "fonts-crosextra-carlito": `${crosextraFolder}/Carlito-Regular.ttf`,
+  "fonts-liberation": "/usr/share/fonts/truetype/liberation/LiberationSans-Regular.ttf",
+  "fonts-urw-base35": "/usr/share/fonts/opentype/urw-base35/NimbusSans-Regular.otf",
+  "libreoffice-calc": "libsclo.so",
+  "libreoffice-impress": "libsdlo.so",
+  "libreoffice-math": "libsmlo.so",
+  "libreoffice-writer": "libswlo.so",
+} as const;
+export type OfficePackage = keyof typeof officePackageFiles;
+
+/** Lists what an installed LibreOffice lacks. A machine without it takes no office documents, and lacks nothing. */
+export async function listMissingOfficePackages(): Promise<string[]> {
+  const program = await findProgram("soffice");
+  if (program === undefined) return [];
+  return Object.entries(officePackageFiles)
+    .filter(([, file]) => !(file.startsWith("/") ? existsSync(file) : hasLibreOfficeLibrary(program, file)))
+    .map(([name]) => name);
 }

@@ -26,11 +26,8 @@ import { convertXpsToPdf } from "./xps-pdf.ts";
 
 const readAll = (document: HeldDocument): Uint8Array => document.slice(0, document.length);
 
-const convertOffice: Converter = (document, soffice, sandbox, limits, converterPaths) =>
-  convertOfficeToPdf(document, soffice, sandbox, limits, (format) => converterPaths[format] !== undefined);
-
 const converters: Readonly<Partial<Record<DocumentFormat, Converter>>> = {
-  ...Object.fromEntries(officeFormats.map((format) => [format, convertOffice])),
+  ...Object.fromEntries(officeFormats.map((format) => [format, convertOfficeToPdf])),
   "application/postscript": convertPostScript,
   "image/tiff": convertTiffToPdf,
   "image/heic": convertHeicToPdf,
@@ -52,7 +49,7 @@ const converters: Readonly<Partial<Record<DocumentFormat, Converter>>> = {
 export async function toPdf(
   format: DocumentFormat,
   document: HeldDocument,
-  { sandbox, found }: PdfConverters,
+  installed: PdfConverters,
   limits: PdfLimits,
 ): Promise<HeldDocument | Refusal> {
   // Copy the PDF rather than return it, because inspecting it later appends repaired objects to it, and the
@@ -62,10 +59,10 @@ export async function toPdf(
       maxBytes: limits.maxBytes,
       directory: tmpfsDirectory,
     });
-  const path = found[format];
+  const path = installed.found[format];
   const converter = converters[format];
   if (path === undefined || converter === undefined) return refuse("document-format-not-supported");
-  const output = await converter(document, path, sandbox, limits, found);
+  const output = await converter(document, path, installed.sandbox, limits, installed);
   if (isRefusal(output) || "append" in output) return output;
   return holdDocument(output, { maxBytes: limits.maxBytes, directory: tmpfsDirectory });
 }

@@ -7,10 +7,12 @@ import { readdirSync } from "node:fs";
 import { Socket } from "node:net";
 import { getPriority, setPriority } from "node:os";
 import { type DocumentFacts, type DocumentFormat, toPrintFormat } from "../../../domain/jobs/document.ts";
+import { defined } from "../../../domain/defined.ts";
 import { sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { memoryBytes } from "../../../runtime/memory.ts";
 import { niceness, scratchFolder } from "../../../runtime/sandbox.ts";
+import type { OfficeLayout, OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { toPdf } from "../convert/to-pdf.ts";
 import type { StampOrder } from "../convert/watermark-pdf.ts";
@@ -62,6 +64,7 @@ export interface InspectionRequest {
   readonly avoid?: PdfEngineName;
   /** The paper of a text or a picture, which states none. */
   readonly paper?: OfficePaper;
+  readonly place?: OfficePlace;
   /** If set, the PDF is not inspected; only this page (numbered from 1) is rendered. */
   readonly picture?: number;
   /** Send a thumbnail of the first page before the result, if it can be rendered. */
@@ -198,12 +201,15 @@ class InspectorProcess {
     const paper = sizeOfMedia(driver?.media ?? "");
     let requests: FileSettings = {};
     const onRequests = (requested: FileSettings): void => void (requests = requested);
+    let layout: OfficeLayout = {};
     const { maxBytes, maxPages, timeoutMs } = tools.settings;
     const limits = {
       maxBytes,
       maxPages,
       cpuSeconds: Math.ceil(timeoutMs / 2_000),
       asks: onRequests,
+      place: request.place,
+      onLayout: (found: OfficeLayout): void => void (layout = found),
       ...(paper ? { paper } : {}),
     };
     const pdf =
@@ -225,7 +231,7 @@ class InspectorProcess {
         return refuse("document-unreadable");
       if (request.firstPage && !isRefusal(found)) await this.#sendThumbnail(pdf, tools);
       if (request.pdf && !isRefusal(found)) await this.#sendPdf(pdf);
-      return found;
+      return isRefusal(found) ? found : addReflow(found, layout);
     } finally {
       pdf.close();
     }
@@ -335,6 +341,14 @@ async function inspectWithDriver(
   let white: readonly number[] = [];
   const found = await inspectPdf(pdf, { ...tools, blank: (pages) => (white = pages) });
   return { found: driver ? driver.describe(found, requests, white) : found, white };
+}
+
+function addReflow(facts: DocumentFacts, { statedPages, replacedFont }: OfficeLayout): DocumentFacts {
+  const counted = facts.pages.length;
+  const pages = statedPages && statedPages !== counted ? { stated: statedPages, counted } : undefined;
+  return pages || replacedFont
+    ? { ...facts, reflow: defined({ pages, replacedFont: replacedFont || undefined }) }
+    : facts;
 }
 
 /** Reads the bytes of one document from the frame stream. */

@@ -8,6 +8,7 @@ import type { Clock } from "../../../runtime/clock.ts";
 import { Fault, isFault } from "../../../runtime/faults.ts";
 import type { Log } from "../../../runtime/log.ts";
 import { findProgram, findSandbox, type Sandbox } from "../../../runtime/sandbox.ts";
+import type { OfficePlace } from "../convert/converter-interface.ts";
 import { findPdfConverters, type PdfConverters } from "../convert/pdf-converters.ts";
 import type { StampOrder } from "../convert/watermark-pdf.ts";
 import { createHeldDocument, type HeldDocument, tmpfsDirectory } from "./held-document.ts";
@@ -24,6 +25,7 @@ export interface InspectionOptions {
   readonly settings?: Partial<InspectSettings>;
   /** The sandbox to use; by default, the one found on this machine. */
   readonly sandbox?: Sandbox;
+  readonly place?: () => OfficePlace;
 }
 
 export interface Inspection {
@@ -177,7 +179,7 @@ export function createInspection(options: InspectionOptions): Inspection {
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       const inspector = await acquireInspector();
       try {
-        const found = await inspector.inspect({ ...task, avoid }, signal);
+        const found = await inspector.inspect({ ...task, avoid, place: options.place?.() }, signal);
         if (isRefusal(found) && found.refused === "document-out-of-memory")
           throw new InspectorLost(undefined, true);
         return found;

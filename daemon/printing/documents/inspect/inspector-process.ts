@@ -18,6 +18,7 @@ import {
   startConfined,
   wasKilledForMemory,
 } from "../../../runtime/sandbox.ts";
+import type { OfficePlace } from "../convert/converter-interface.ts";
 import type { PdfConverters } from "../convert/pdf-converters.ts";
 import { fontFolders } from "../convert/system-fonts.ts";
 import type { StampOrder } from "../convert/watermark-pdf.ts";
@@ -33,6 +34,7 @@ export interface InspectionTask {
   readonly format: DocumentFormat;
   readonly open: () => AsyncIterable<Uint8Array>;
   readonly avoid: PdfEngineName | undefined;
+  readonly place?: OfficePlace | undefined;
   /**
    * Asks the inspector to render this page (numbered from 1), and to pass it to `take` as PNG if that
    * succeeds. When this option is set, the result of `inspect` is meaningless.
@@ -278,7 +280,7 @@ class RunningInspector implements Inspector {
    */
   async #send(task: InspectionTask, resultReceived: Promise<void>): Promise<void> {
     const source = task.open()[Symbol.asyncIterator]();
-    const { format, avoid, picture, firstPage, pdf, password, stamp, commands } = task;
+    const { format, avoid, picture, firstPage, pdf, password, stamp, commands, place } = task;
     const begin: InspectionRequest = {
       format,
       paper: usualPaper(),
@@ -286,7 +288,7 @@ class RunningInspector implements Inspector {
       ...(picture ? { picture: picture.page } : {}),
       ...(firstPage ? { firstPage: true } : {}),
       ...(pdf ? { pdf: true } : {}),
-      ...defined({ password, stamp, commands }),
+      ...defined({ password, stamp, commands, place }),
     };
     this.#input.write(encodeJsonFrame(frameKinds.begin, begin));
     // A race of each piece with one lasting promise would keep all pieces in memory until that settles.

@@ -6,6 +6,7 @@ import {
   maxTicketCopies,
   type Page,
   type RasterFacts,
+  type Reflow,
   type Sides,
   type SizeClass,
 } from "../../../domain/jobs/document.ts";
@@ -105,11 +106,18 @@ function parseFactsOrRefusal(value: unknown, maxPages: number): DocumentFacts | 
     ...(isSize(odd) ? { odd } : {}),
     ...parseMixedSizes(value["mixedSizes"]),
     ...(estimated === true ? { estimated } : {}),
+    ...(isObject(value["reflow"]) ? { reflow: parseReflow(value["reflow"], pages.length) } : {}),
     ...(isObject(driver) ? { driver: parseDriver(driver, pages.length) } : {}),
     ...(needsCorrection === true ? { needsCorrection } : {}),
     engine,
   };
 }
+
+const parseReflow = ({ pages, replacedFont }: Record<string, unknown>, counted: number): Reflow =>
+  defined({
+    pages: isObject(pages) && isCount(pages["stated"]) ? { stated: pages["stated"], counted } : undefined,
+    replacedFont: replacedFont === true || undefined,
+  });
 
 function parseMixedSizes(value: unknown): OddSizeFacts {
   if (!isObject(value)) return {};

@@ -31,6 +31,7 @@ import {
   hasLevel,
   memoryProblemFrom,
   placeholderProblemsFrom,
+  reflowFrom,
   senderAddressFrom,
   senderStepsFrom,
   addressUseFrom,
@@ -200,8 +201,12 @@ const placeholderProblems: readonly (RefusalCode | undefined)[] = [
   "document-protected",
 ];
 
-/** Replaces a problem that not every box of the cluster knows yet by one with the same remedy. */
+/** Replaces a problem that not every box of the cluster knows yet by one with the same remedy, and drops such facts. */
 function fitProblemToLevel(view: View, document: JobDocument): JobDocument {
+  if (document.facts?.reflow && !hasLevel(view, reflowFrom)) {
+    const { reflow: _, ...facts } = document.facts;
+    return { ...document, facts };
+  }
   if (document.problem === "document-out-of-memory" && !hasLevel(view, memoryProblemFrom))
     return { ...document, problem: "document-unreadable" };
   return placeholderProblems.includes(document.problem) && !hasLevel(view, placeholderProblemsFrom)
