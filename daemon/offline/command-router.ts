@@ -2,7 +2,7 @@
 // the credit set aside for it, and writes them to a journal that the cluster books later. Until the whole
 // journal is booked, commands that move money keep going through the journal.
 import { defined } from "../domain/defined.ts";
-import type { AccountId, BoxId, CommandId, UserId } from "../domain/ids.ts";
+import type { AccountId, BoxId, CommandId, JobId, UserId } from "../domain/ids.ts";
 import type { Job } from "../domain/jobs/job.ts";
 import type { Actor } from "../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
@@ -49,7 +49,7 @@ export class Offline {
   readonly #reserving: ReservingParts;
   readonly #listeners = new Set<() => void>();
   #since: number | undefined;
-  #bookCopies: (() => Promise<unknown>) | undefined;
+  #bookCopies: ((job: JobId) => Promise<unknown>) | undefined;
   /**
    * The sequence number of the last offline journal entry that this box's copy of the shared state already
    * includes. Later entries are applied on top of that copy.
@@ -248,10 +248,10 @@ export class Offline {
   }
 
   /**
-   * Keeps a cut-off box's prints from spending what its counted copies need. They are booked before each release,
-   * and money is kept back for those that cannot be booked yet.
+   * Keeps a cut-off box's prints from spending what its counted copies need. Money is kept back for them, and
+   * those that share a quota with a print are booked before its release.
    */
-  deductUnbooked(costOf: LocalCredit["unbookedCost"], book?: () => Promise<unknown>): void {
+  deductUnbooked(costOf: LocalCredit["unbookedCost"], book?: (job: JobId) => Promise<unknown>): void {
     this.#bookCopies = book;
     this.#reserving.localCredit.unbookedCost = costOf;
   }
@@ -335,7 +335,7 @@ export class Offline {
     const { asked: pendingPayments } = this.#parts;
     const payment = command.name === "top-up" ? command.id : undefined;
     if (command.name === "reserve" && this.#bookCopies)
-      await waitAtMost(this.#parts.clock, copiesTimeoutMs, this.#bookCopies());
+      await waitAtMost(this.#parts.clock, copiesTimeoutMs, this.#bookCopies(command.job));
     const outcome = await this.#executor.act(
       command,
       doubt || (payment !== undefined && pendingPayments.has(payment)),

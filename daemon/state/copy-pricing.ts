@@ -34,7 +34,7 @@ export interface CopiedPages {
 }
 
 /** Some sides to be priced apart. The print rules still judge all of them. */
-type PartOfCopies = Pick<CopiedPages, "sides"> & Pick<PagesToPrice, "isOwn">;
+type PartOfCopies = Pick<CopiedPages, "sides"> & Pick<PagesToPrice, "paidBy">;
 
 export interface PricedCopies extends PricedPages {
   readonly profile: UserPrices;
@@ -64,7 +64,7 @@ export function priceCopies(
   const priced = pricePages(view, {
     payer: user,
     named: pages,
-    isOwn: part?.isOwn,
+    paidBy: part?.paidBy,
     ruledActivity: verdict?.activity,
     listed: service === "copy" ? quote : { ...quote, impressions: 0, impressionsColor: 0 },
     listSides,

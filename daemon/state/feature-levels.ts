@@ -205,6 +205,12 @@ export const reprintsFrom = 5;
 /** Print rules change the price of copies. Older boxes would show another. */
 export const ruledCopyPricesFrom = 4;
 
+/**
+ * A run of copies is booked and priced as a whole, and reserves in quotas. A site can pay for what follows a lock,
+ * and the lock of colour can be tested.
+ */
+export const copyRunsFrom = 5;
+
 /** A stopped print of an order is charged at once. Older boxes would charge it again. */
 export const orderPartsFrom = 4;
 

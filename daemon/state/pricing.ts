@@ -45,8 +45,8 @@ export interface PagesToPrice {
   readonly payer: User | undefined;
   /** The activity and the purse that the person named. */
   readonly named: NamedAccount;
-  /** Set if the person pays whatever is preset, as for copies that their budget has no money for. */
-  readonly isOwn?: boolean | undefined;
+  /** Who pays whatever is preset, as for copies that a budget has no money for. */
+  readonly paidBy?: "credit" | "establishment" | undefined;
   /** The activity that a print rule charges instead. */
   readonly ruledActivity?: string | undefined;
   /** Their price before anything is offered. */
@@ -72,8 +72,6 @@ export interface PricedPages {
   readonly isUncharged?: true;
 }
 
-const ownCredit: PurseChoice = { purse: "credit", because: "default", allowsCredit: true };
-
 /** Chooses the activity and the purse, and takes off what is offered to people who pay for themselves. */
 export function pricePages(
   view: TimedReader,
@@ -81,7 +79,7 @@ export function pricePages(
 ): PricedPages;
 export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | Refusal;
 export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages | Refusal {
-  const { payer, named, ruledActivity, listed, shortfall } = pages;
+  const { payer, named, ruledActivity, listed, shortfall, paidBy } = pages;
   if (!payer) return { quote: listed, shortfall, ...defined({ activity: ruledActivity }) };
   const asked = ruledActivity ?? activityOfChoice(view, payer, named);
   const question = asked === undefined ? checkActivityChosen(view, payer, named) : undefined;
@@ -89,7 +87,9 @@ export function pricePages(view: TimedReader, pages: PagesToPrice): PricedPages 
   // Somebody who is asked for an activity anyway gets that question, whose answer replaces the typed account.
   if (account.refusal && shortfall === "refuse" && !question) return account.refusal;
   const choose = shortfall === "refuse" ? choosePurse : choosePurseLeniently;
-  const choice = pages.isOwn ? ownCredit : choose(view, payer, { chosen: account.purse, activity: asked });
+  const choice: PurseChoice | Refusal = paidBy
+    ? { purse: paidBy, because: "default", allowsCredit: true }
+    : choose(view, payer, { chosen: account.purse, activity: asked });
   if (isRefusal(choice)) return choice;
   // Whatever the budget of an activity pays bears its code.
   const owner = budgetOwnerOf(choice.purse);

@@ -2,7 +2,7 @@
 import type { ColorMode } from "../domain/jobs/document.ts";
 import { say } from "../words/index.ts";
 import { shortAddressText } from "../words/short-address.ts";
-import { missingSentence, noCopiesSentence } from "../words/photocopy-sentences.ts";
+import { missingSentence, colorSentence, noCopiesSentence } from "../words/photocopy-sentences.ts";
 import { alignLeft, alignRight, cellWidth, textColumns, wrapToCells } from "./cell-text.ts";
 import { summarizeOptions } from "./option-text.ts";
 import { payerLines } from "./payer-text.ts";
@@ -55,7 +55,8 @@ function rowLine(row: RowView, mark: string, viewer: Viewer): string {
 
 export function listLines(screen: ScreenOf<"list">, viewer: Viewer): string[] {
   const { language } = viewer;
-  const obstacle = noCopiesSentence(wordingOf(viewer), screen);
+  const words = wordingOf(viewer);
+  const obstacle = [noCopiesSentence(words, screen), colorSentence(words, screen)].join(" ").trim();
   const noCopies = obstacle ? ["", ...wrapToCells(obstacle, textColumns)] : [];
   if (screen.jobs === 0) {
     const address = viewer.origin && shortAddressText(language, viewer.origin);

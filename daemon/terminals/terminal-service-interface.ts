@@ -159,7 +159,7 @@ export interface TerminalService {
     user: UserId,
     amount: Money,
     terminalName: TerminalName,
-  ): Promise<{ done(): Promise<void>; isUnspent?(): boolean } | Refusal>;
+  ): Promise<{ done(isSpent?: boolean): Promise<void>; isUnspent?(): boolean } | Refusal>;
   cancelCard?(terminalName: TerminalName): void;
   /** Returns the price of a card at this terminal, or undefined if none is on sale now. */
   cardPrice?(terminalName: TerminalName): Money | undefined;

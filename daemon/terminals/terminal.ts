@@ -127,7 +127,7 @@ class TerminalShell implements TerminalHandle {
   #copier: OpenCopier | undefined;
   #scansOnly = false;
   /** The open bank card payment. `done` resolves to the amount that goes back to the card. */
-  #payment: { done(): Promise<Money> } | undefined;
+  #payment: { done(isSpent: boolean): Promise<Money> } | undefined;
   #paymentEnded: Promise<unknown> = Promise.resolve();
   readonly #walkUp: WalkUpService | undefined;
   readonly #unfollowOffers: () => void;
@@ -386,13 +386,13 @@ class TerminalShell implements TerminalHandle {
   #noteCopies(totals: CopierSessionTotals): void {
     const hasSpent = totals.amount > (this.#visit?.copied?.amount ?? 0);
     this.#dispatch({ name: "copied", ...totals });
-    if (hasSpent && this.#payment && this.#session.state.name === "copying")
-      void this.#walkUp?.bookCopies().then(() => this.#endPayment());
+    if (hasSpent && this.#payment && this.#session.state.name === "copying") void this.#endPayment(true);
   }
 
   async #giveChange({ id, amount }: Extract<Effect, { name: "give-back" }>): Promise<void> {
     const slot = this.#slot;
     try {
+      if (this.#visit && this.#walkUp) await this.#walkUp.bookCopies(this.#visit.person.id);
       const paid = money(Math.max(0, amount - (await this.#endPayment())));
       this.#dispatch({ name: "given-back", id, ...(await slot?.giveBack(paid)) });
     } catch (error) {
@@ -410,13 +410,14 @@ class TerminalShell implements TerminalHandle {
   async #payByCard({ id, user, amount }: Extract<Effect, { name: "pay-by-card" }>): Promise<void> {
     const { service, terminal, log } = this.#parts;
     try {
+      if (this.#visit?.copied?.pages) await this.#walkUp?.bookCopies(user);
       if (this.#payment) await this.#endPayment();
       const paid = (await service.payByCard?.(user, amount, terminal.name)) ?? refuse("card-not-paid");
       if (isRefusal(paid)) return this.#dispatch({ name: "failed", id, problem: paid });
       this.#payment = {
-        done: async () => {
-          const isReverted = paid.isUnspent?.() === true;
-          const ended = paid.done();
+        done: async (isSpent) => {
+          const isReverted = !isSpent && paid.isUnspent?.() === true;
+          const ended = paid.done(isSpent);
           if (isReverted) this.#dispatch({ name: "card-reverted", user, amount });
           await ended.catch((error: unknown) => log.warn("a card payment did not end", { error }));
           return isReverted ? amount : zero;
@@ -432,10 +433,10 @@ class TerminalShell implements TerminalHandle {
   /**
    * Tells the bank card reader the outcome of a payment, once nothing more can be printed with that payment.
    */
-  async #endPayment(): Promise<Money> {
+  async #endPayment(isSpent = false): Promise<Money> {
     const payment = this.#payment;
     this.#payment = undefined;
-    const reverted = payment?.done();
+    const reverted = payment?.done(isSpent);
     if (reverted) this.#paymentEnded = reverted;
     // Change is computed from the balance, so it also waits for a payment that is already ending.
     await this.#paymentEnded;

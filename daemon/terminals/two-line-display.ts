@@ -9,7 +9,7 @@ import { say } from "../words/index.ts";
 import { shortAddressText } from "../words/short-address.ts";
 import { refusedPriceKey } from "../words/missing-price.ts";
 import { exceedOfferTogether, offerSentences, priceOrOfferedText } from "../words/offered-pages.ts";
-import { insertSentence, noCopiesSentence } from "../words/photocopy-sentences.ts";
+import { insertSentence, colorSentence, noCopiesSentence } from "../words/photocopy-sentences.ts";
 import { restSentences } from "../words/rest.ts";
 import { effectSentences } from "../words/rule-effect.ts";
 import { padColumns, toPlainSpaces, truncateToCells, wrapToCells } from "./cell-text.ts";
@@ -333,6 +333,8 @@ function listPages(screen: ScreenOf<"list">, viewer: Viewer): TwoLines[] {
   const open: TwoLines[] = isOpen
     ? [[say(language, "screen.copier-open"), say(language, "pad.leave")]]
     : noCopies;
+  const noColor = colorSentence(wordingOf(viewer), screen);
+  if (noColor) open.push(...sentencePages(noColor));
   const { key, documents: [last] = [] } = screen.kept ?? {};
   const again: TwoLines[] =
     key && last ? [[`${key} ${say(language, "keys.again")}`, titleText(viewer, last.title)]] : [];

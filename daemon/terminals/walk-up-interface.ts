@@ -27,8 +27,8 @@ export interface WalkUpService {
   begin(): Promise<{ readonly user: User; readonly paid: Money; readonly isEnding: boolean } | Refusal>;
   /** Closes the idle slot for somebody who signs in. Returns false if a visitor's coin came first. */
   yieldToSignIn(): boolean;
-  /** Charges the pages that are counted. Never rejects. */
-  bookCopies(): Promise<void>;
+  /** Charges a person's counted pages, so that their credit is exact. Never rejects. */
+  bookCopies(user: UserId): Promise<void>;
   /** Gives change to a visitor whose slot and copier were just closed. Never rejects. */
   settle(visitor: LeavingVisitor): Promise<VisitEnding>;
 }

@@ -3,6 +3,7 @@ import type { Money } from "../domain/money/money.ts";
 import type { CopyOffer, VisitEnding } from "../domain/printers/copy-offer.ts";
 import {
   changeSentence,
+  colorSentence,
   type CopierWording,
   type CopyWording,
   depositSentence,
@@ -68,7 +69,7 @@ function copyingItems(screen: ScreenOf<"copying">, words: CopierWording): Item[]
   const { offer, left, copied, cardAmounts, declined } = screen;
   const tariff = offer ? [...listTariff(words, offer), ...listTerms(words, offer)] : [];
   const steps = [
-    nextStepSentence(words, screen),
+    ...[nextStepSentence(words, screen), colorSentence(words, screen)].filter((each) => each !== undefined),
     ...cardAmounts.map((amount, i): Item => [`${i + 1} ${say("photocopy.card")}`, money(amount)]),
   ];
   const credit: Item = [say("photocopy.left"), money(left)];

@@ -17,6 +17,23 @@ interface PartResult {
   readonly total?: number;
 }
 
+interface TriedCopier {
+  readonly interface: string;
+  readonly counters: Readonly<Record<"color" | "scans" | "sizes", string>>;
+}
+
+/** Lists the steps after the black copies that a copier allows. A coin-box interface shows A3 by its pulses. */
+export function listFurtherParts({ counters, ...copier }: TriedCopier): readonly ("color" | "scan" | "a3")[] {
+  const features = { color: counters.color, scan: counters.scans, a3: counters.sizes };
+  return (["color", "scan", "a3"] as const).filter(
+    (part) => features[part] !== "unknown" || (part === "a3" && copier.interface === "coin-box"),
+  );
+}
+
+/** Says whether a copier has a second relay, whose lock needs a test of its own. */
+export const hasColorLock = (copier: TriedCopier): boolean =>
+  copier.interface === "coin-box" && copier.counters.color !== "unknown";
+
 type Say = <K extends Key>(key: K, ...values: Values<K>) => string;
 
 /** Says whether a step of a copier's setup test passed, with the text to show the operator. */

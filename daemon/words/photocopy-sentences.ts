@@ -31,9 +31,21 @@ export interface CopierWording extends CopyWording {
 
 /** Says why a locked copier makes no further copy. Returns undefined if it makes them. */
 export function noCopiesSentence(words: CopierWording, screen: VisitorScreen): string | undefined {
-  const { obstacle, refusal } = screen.copied ?? {};
+  const { obstacle, refusal, missing } = screen.copied ?? {};
   if (refusal) return refusalSentence(words.language, refusal, words.currency);
-  return obstacle && (insertSentence(words, screen) ?? words.say(`screen.no-copies.${obstacle}`));
+  return missing
+    ? missingSentence(words, screen, missing)
+    : obstacle && words.say(`screen.no-copies.${obstacle}`);
+}
+
+/** Says what the credit lacks for colour, where the sheets after the lock make that more than a page's price. */
+export function colorSentence(
+  { say, money }: CopyWording,
+  { offer, copied, left = 0 }: VisitorScreen & { readonly left?: number },
+): string | undefined {
+  const beforeOpening = offer?.color && offer.runsOn > 0 ? (offer.runsOn + 1) * offer.color - left : 0;
+  const missing = copied ? (copied.missingForColor ?? 0) : beforeOpening;
+  return missing > 0 ? say("photocopy.missing.color", { amount: money(missing) }) : undefined;
 }
 
 /** Says whether change is given. */
@@ -64,11 +76,16 @@ export function listTariff(
 }
 
 /** Says why a copier that stops late asks for more than a page's price. */
-export const depositSentence = (
+export function depositSentence(
   { say, money }: CopyWording,
-  { mono, runsOn }: CopyOffer,
-): string | undefined =>
-  runsOn * mono > 0 ? say("photocopy.deposit", { amount: money(runsOn * mono) }) : undefined;
+  { mono, color, runsOn }: CopyOffer,
+): string | undefined {
+  const amount = money(runsOn * mono);
+  if (runsOn * mono === 0) return undefined;
+  return color
+    ? say("photocopy.deposit.color", { amount, color: money(runsOn * color) })
+    : say("photocopy.deposit", { amount });
+}
 
 /** Says what the visitor has to do next. */
 export function nextStepSentence(
@@ -96,11 +113,10 @@ export function missingSentence(
     : words.say("screen.missing", { missing: amount });
 }
 
-/** Returns "Insert 0.20" if that is all that keeps a visitor's print or copy from starting. */
+/** Returns "Insert 0.20" if that is all that keeps a visitor's print from starting. */
 export function insertSentence(words: CopyWording, screen: VisitorScreen): string | undefined {
   const problem = screen.problem && "refused" in screen.problem ? screen.problem : undefined;
-  const forPrint = problem?.refused === "account-limit-reached" ? problem.with?.["missing"] : undefined;
-  const missing = screen.problem ? forPrint : screen.copied?.missing;
+  const missing = problem?.refused === "account-limit-reached" ? problem.with?.["missing"] : undefined;
   return screen.slot && typeof missing === "number"
     ? missingSentence(words, screen, missing as Money)
     : undefined;

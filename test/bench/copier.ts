@@ -1,5 +1,5 @@
 // Simulates a copier that counts seven copies with seven pulses. Measures how soon the copies appear, at the
-// price of a copy, in the usage chart of the user signed in at the copier.
+// price of a copy, in the usage chart of the user who has left the copier.
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import {
   type BoxProcess,
@@ -10,6 +10,7 @@ import {
   startBoxProcess,
   until,
 } from "../e2e/box-process.ts";
+import { pressKeys, waitForScreen } from "../e2e/hall.ts";
 import { signInToOwnPage } from "../e2e/own-page.ts";
 import { startModule } from "../fakes/io-module.ts";
 import { startFakePrinter } from "../fakes/printer.ts";
@@ -50,8 +51,10 @@ export async function runBenchmarks(): Promise<Figure[]> {
     });
     await until("the copier to open", async () => (module.isOpen() ? true : undefined));
     const page = await signInToOwnPage(box, "amelie");
-    const start = systemClock.monotonic();
     module.pulse(pages);
+    await waitForScreen(box, /7 copies/);
+    const start = systemClock.monotonic();
+    await pressKeys(box, "*");
     await until("the usage chart", async () =>
       (await page.use()).copy.impressions === pages ? true : undefined,
     );

@@ -54,6 +54,7 @@ test("after a copier's setup test, seven copies are charged and appear in the us
   await waitForScreen(box, /copier open/);
   await copier.press({ copy: 7 });
   await waitForScreen(box, /7 copies, €0\.28/);
+  await pressKeys(box, "*");
   const [job] = await until("the copies in the ledger", async () => {
     const rows = await fetchEndedJobs(box);
     return rows.length > 0 ? rows : undefined;
@@ -63,17 +64,12 @@ test("after a copier's setup test, seven copies are charged and appear in the us
   const services = await (await signInToOwnPage(box, "amelie")).use();
   assert.deepEqual([services.copy, services.print.percent], [{ impressions: 7, percent: 100 }, 0]);
 
-  await pressKeys(box, "*");
-  await until(
-    "copies without a card",
-    async () => {
-      // Make one copy after a pause, because pages in quick succession are booked together.
-      await copier.press({ copy: 1 }, 4_000);
-      const rows = await fetchEndedJobs(box);
-      return rows.find(({ user, review }) => user === undefined && review === "copied-by-nobody");
-    },
-    90_000,
-  );
+  await copier.press({ copy: 1 }, 5_000);
+  const isListed = async () =>
+    (await fetchEndedJobs(box)).find(
+      ({ user, review }) => user === undefined && review === "copied-by-nobody",
+    );
+  await until("the copy without a card", isListed, 120_000);
   assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
 });
 

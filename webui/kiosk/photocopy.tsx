@@ -3,6 +3,7 @@ import { Fragment } from "react";
 import {
   changeSentence,
   coinLabel,
+  colorSentence,
   depositSentence,
   judgeChange,
   listTariff,
@@ -39,7 +40,10 @@ export function CopyingScreen({ screen }: CopyingProps) {
           {offer && isUnpaid ? <WaysToPay screen={screen} offer={offer} /> : <Credit screen={screen} />}
         </div>
         {offer && offer.runsOn > 0 && (
-          <p className={`${css.text} ${look.roomy} ${look.deposit}`}>{depositSentence(wording, offer)}</p>
+          <p className={`${css.text} ${look.deposit}`}>
+            {colorSentence(wording, screen)}{" "}
+            <span className={look.roomy}>{depositSentence(wording, offer)}</span>
+          </p>
         )}
       </div>
       <KeyBar

@@ -1,7 +1,7 @@
 // What the list offers besides printing: photocopies, scans, reprints and more credit. Each opens in the list's place.
 import { IconCoins, IconCopy, IconRepeat, IconScan } from "@tabler/icons-react";
 import { type ReactElement, type ReactNode, useEffect, useState } from "react";
-import { noCopiesSentence } from "../../daemon/words/photocopy-sentences.ts";
+import { colorSentence, noCopiesSentence } from "../../daemon/words/photocopy-sentences.ts";
 import { whereToPaySentence } from "../../daemon/words/release-steps.ts";
 import { lazyComponent } from "../shared/lazy-component.tsx";
 import { useApi } from "../shared/queries.ts";
@@ -134,7 +134,9 @@ export function describeCopier(screen: ScreenOf<"list">, wording: Wording) {
       pages === 0
         ? say(obstacle ? "kiosk.copier-locked" : "kiosk.copier")
         : say("screen.copied", { n: pages, amount: offered ? say("offer.price") : money(amount) }),
-    hint: noCopiesSentence(wording, screen) ?? say(screen.debt ? "kiosk.copier.debt" : "kiosk.copier.hint"),
+    hint:
+      [noCopiesSentence(wording, screen), colorSentence(wording, screen)].join(" ").trim() ||
+      say(screen.debt ? "kiosk.copier.debt" : "kiosk.copier.hint"),
   };
 }
 

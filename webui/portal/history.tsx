@@ -207,7 +207,8 @@ function JobDetails({ job }: { readonly job: MyEndedJobView }) {
   // A document that was paid for before the place stopped charging keeps its receipt and its refund.
   const showsMoney = charges || (job.charged ?? 0) > 0;
   const { impressions = 0, review, receipt, offered, purse, givenBack } = job;
-  const restText = job.service ? "rest.beyond-budget" : "rest.part";
+  const copiesText = purse === "establishment" ? "rest.run-on" : "rest.beyond-budget";
+  const restText = job.service ? copiesText : "rest.part";
   const stopReasons = describeStopReason(language, job);
   return (
     <>

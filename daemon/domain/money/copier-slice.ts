@@ -1,7 +1,8 @@
 // The money that a session at a copier reserves for its next pages. A slice may overlap what is lent to boxes,
-// since booking the pages recalls that. It lapses unless it is renewed, so a box that is gone blocks nothing.
+// since booking the pages recalls that. Unless it is renewed, all lapses but what is already copied.
 import type { BoxId, CopierName, UserId } from "../ids.ts";
 import { totalAmount } from "../sum.ts";
+import { dayMs } from "../time-units.ts";
 import { type Money, money } from "./money.ts";
 
 export interface CopierSlice {
@@ -26,12 +27,22 @@ interface SlicedAccount {
 
 export const sliceLifetimeMs = 120_000;
 
+const isIdle = ({ made, offered }: CopierSlice): boolean => made === 0 && !offered;
+
+/** A box that is off or cut off in mid-run gets a day to book that run. */
+function listUnlapsed(slice: CopierSlice, now: number): readonly CopierSlice[] {
+  const age = Math.abs(now - slice.at);
+  if (age < sliceLifetimeMs) return [slice];
+  return age < dayMs && !isIdle(slice)
+    ? [{ ...slice, amount: money(Math.min(slice.amount, slice.made)) }]
+    : [];
+}
+
 /** A cut-off box spends only what it was lent, and takes its own copiers' pages off that. */
 export const listSlices = (
   { limited, lent, slices = [] }: SlicedAccount,
   now: number,
-): readonly CopierSlice[] =>
-  limited && !lent ? slices.filter(({ at }) => Math.abs(now - at) < sliceLifetimeMs) : [];
+): readonly CopierSlice[] => (limited && !lent ? slices.flatMap((slice) => listUnlapsed(slice, now)) : []);
 
 export type Spender = Partial<Pick<CopierSlice, "user" | "box">>;
 
@@ -46,7 +57,6 @@ export function listSlicesAgainst(
 ): readonly CopierSlice[] {
   const slices = listSlices(account, now);
   const own = slices.findLastIndex((slice) => slice.user === user && slice.box === box);
-  const isIdle = ({ made, offered }: CopierSlice): boolean => made === 0 && !offered;
   const givesWay = (slice: CopierSlice, place: number): boolean =>
     slice.user === user && (slice.box === box || (isIdle(slice) && (own < 0 || place < own)));
   return slices.filter((slice, place) => !givesWay(slice, place));

@@ -47,6 +47,8 @@ export interface Copier {
   readonly movedAt?: number;
   /** Ignore the scan counter, which on some models also counts the originals of copies. */
   readonly ignoreScans?: boolean;
+  /** The establishment pays for the sheets that follow the lock, as far as they go beyond a purse. */
+  readonly sitePaysRunOn?: boolean;
   readonly trial?: CopierTrial;
   /** Set if people sign in on the copier's own panel. Its terminal then opens no session at it. */
   readonly panel?: PanelSetup;
@@ -127,6 +129,8 @@ export interface TrialResult {
 export interface CopierTrial extends TrialResult {
   /** Set if the test showed that locking the copier stops it before it has made all its copies. */
   readonly locked?: true;
+  /** The result of the same test with colour copies, which have a relay of their own. */
+  readonly colorLocked?: boolean;
   /** Sheets that still came out after the copier was locked, plus one as a margin. */
   readonly runsOn?: number;
   readonly color?: TrialResult;
@@ -175,7 +179,8 @@ export function controlOf({
 }: Pick<Copier, "interface" | "trial" | "panel">): CopierControl {
   if (copierInterface === "none" || trial === undefined || !hasPassed(trial)) return "none";
   if (copierInterface === "codes") return "own-codes";
-  const isLocked = copierInterface === "coin-box" ? trial.locked : panel?.trial?.locked;
+  const isLocked =
+    copierInterface === "coin-box" ? trial.locked && trial.colorLocked !== false : panel?.trial?.locked;
   return isLocked ? "locked" : "counted";
 }
 
@@ -186,21 +191,37 @@ export function controlOf({
 export const sheetsHeldBack = ({ trial }: Pick<Copier, "trial">, isVisitor = false): number =>
   Math.max(0, (trial?.runsOn ?? 0) - (isVisitor ? 1 : 0));
 
+/** Says whether a copier's settings need the feature level `copyRunsFrom`. */
+export const usesRunSettings = ({ sitePaysRunOn, trial }: Partial<Copier>): boolean =>
+  sitePaysRunOn === true || trial?.colorLocked !== undefined;
+
 /** Functions that a card can unlock, as far as the copier distinguishes them. */
 export const copierFunctions = ["copy", "copy-color", "scan", "fax"] as const;
 export type CopierFunction = (typeof copierFunctions)[number];
 
-/** What a user may do at a copier: functions, prices, and remaining credit and quotas. */
-export interface CopierTerms {
-  readonly functions: readonly CopierFunction[];
-  /** Set if a print rule refuses the next copy in black. */
-  readonly refusal?: Refusal;
+export interface CopierPrices {
   /** Price of a side or a page of A4. */
   readonly prices: Readonly<Record<CopierFunction, Money>>;
   /** Price of a copied side on other paper sizes. Absent if the copier does not report sizes. */
   readonly sizePrices?: Readonly<Partial<Record<SizeClass, { readonly mono: Money; readonly color: Money }>>>;
+}
+
+/** What a user may do at a copier: functions, the prices of the present run, and remaining credit and quotas. */
+export interface CopierTerms extends CopierPrices {
+  readonly functions: readonly CopierFunction[];
+  /** Set if a print rule refuses the next copy in black. */
+  readonly refusal?: Refusal;
+  /** The prices of the whole run after its next copies of a kind, where a rule changes them then. */
+  readonly nextPrices?: Readonly<Partial<Record<CopierFunction, CopierPrices>>>;
   /** Remaining credit; unlimited if absent, as are the quotas below. */
   readonly credit?: Money;
+  /** What a payment has to cover before it becomes credit. */
+  readonly owed?: Money;
+  readonly sitePaysRunOn?: boolean;
+  /** The activity that the pages are counted to, whether chosen, preset or set by a rule. */
+  readonly countedActivity?: string;
+  /** Set if a quota of a department or an activity counts these pages. */
+  readonly sharesQuota?: true;
   readonly pages?: number;
   readonly colorPages?: number;
   /** What the quotas of money have left. They count the full price, also of pages that are offered. */
@@ -229,8 +250,9 @@ export interface CopierSessionTotals {
   readonly refusal?: Refusal;
   /** For a visitor: the credit that remains after these copies. */
   readonly left?: Money;
-  /** For a visitor: what the credit lacks for the copier to open. */
+  /** What the credit lacks for the copier to open, and to open for colour. */
   readonly missing?: Money;
+  readonly missingForColor?: Money;
 }
 
 /** The uses of a copier that are counted. */

@@ -26,24 +26,39 @@ export function listAffordableFunctions(
   unbooked: readonly UnbookedPages[],
   overrunSheets = 0,
 ): readonly CopierFunction[] {
-  const spent = priceUnbookedPages(unbooked, terms);
-  const { pages, color, amount } = sumQuotaUse(unbooked, terms);
   const unlimited = Number.POSITIVE_INFINITY;
   return terms.functions.filter((each) => {
     const isOnPaper = each === "copy" || each === "copy-color";
-    const next = {
-      color: each === "copy-color",
-      size: "a4",
-      count: isOnPaper ? overrunSheets + 1 : 1,
-    } as const;
-    const batch = toBatch(isOnPaper ? "copy" : each, [next], terms);
+    const then = { ...terms, ...terms.nextPrices?.[each] };
+    const { pages, color, amount } = sumQuotaUse(unbooked, then);
+    const batch = toNextBatch(each, overrunSheets, then);
     if (fullPriceOf(batch) > Math.max(0, (terms.amount ?? unlimited) - amount)) return false;
-    const { cost, isRefused } = spend(spent, batch);
-    if (isRefused || (cost > spent.cost && cost > (terms.credit ?? unlimited))) return false;
+    if (spend(priceUnbookedPages(unbooked, then), batch).isRefused) return false;
+    if (computeShortfall(terms, unbooked, overrunSheets, each) > 0) return false;
     const byPages = isOnPaper ? (terms.pages ?? unlimited) - pages : unlimited;
     const byColor = each === "copy-color" ? (terms.colorPages ?? unlimited) - color : unlimited;
     return Math.min(byPages, byColor) > (isOnPaper ? overrunSheets : 0);
   });
+}
+
+/** Returns what has to be paid in before a function opens. */
+export function computeShortfall(
+  terms: CopierTerms,
+  unbooked: readonly UnbookedPages[],
+  overrunSheets: number,
+  each: CopierFunction,
+): number {
+  const { credit = Number.POSITIVE_INFINITY, owed = 0, sitePaysRunOn } = terms;
+  const then = { ...terms, ...terms.nextPrices?.[each] };
+  const batch = toNextBatch(each, sitePaysRunOn ? 0 : overrunSheets, then);
+  const { cost } = spend(priceUnbookedPages(unbooked, then), batch);
+  return cost > Math.max(credit, priceUnbookedPages(unbooked, terms).cost) ? cost - credit + owed : 0;
+}
+
+function toNextBatch(each: CopierFunction, overrunSheets: number, terms: CopierTerms): Batch {
+  const service = each === "copy-color" ? "copy" : each;
+  const count = service === "copy" ? overrunSheets + 1 : 1;
+  return toBatch(service, [{ color: each === "copy-color", size: "a4", count }], terms);
 }
 
 /** Says why `listAffordableFunctions` lists no kind of copy. */
@@ -86,16 +101,19 @@ export function deductPagesElsewhere(
   };
 }
 
-const sumQuotaUse = (unbooked: readonly UnbookedPages[], terms: CopierTerms): Record<QuotaUnit, number> => ({
+export const sumQuotaUse = (
+  unbooked: readonly UnbookedPages[],
+  terms: CopierTerms,
+): Record<QuotaUnit, number> => ({
   pages: sumBy(unbooked, copiedSidesOf),
-  color: sumBy(unbooked, (each) => each.color),
+  color: sumBy(unbooked, ({ color, runOn }) => color + (runOn?.color ?? 0)),
   amount: sumBy(unbooked, (each) => fullPriceOf(toBatch(each.service, tallySides(each), terms))),
 });
 
 const fullPriceOf = ({ sides, priceOf }: Batch): Money => priceOf(sides);
 
-const copiedSidesOf = ({ service, mono, color }: UnbookedPages): number =>
-  service === "copy" ? mono + color : 0;
+const copiedSidesOf = ({ service, mono, color, runOn }: UnbookedPages): number =>
+  service === "copy" ? mono + color + (runOn ? runOn.mono + runOn.color : 0) : 0;
 
 /** Pages of one service, with the price of any part of them. */
 interface Batch {

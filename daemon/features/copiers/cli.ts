@@ -21,7 +21,7 @@ import {
   type TrialPart,
 } from "../../domain/printers/copier.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { comparedParts, describeTrial } from "../../words/copier-trial.ts";
+import { comparedParts, describeTrial, hasColorLock, listFurtherParts } from "../../words/copier-trial.ts";
 import { panelCommands } from "./cli/panel.ts";
 import type { CopierView } from "./routes.ts";
 
@@ -60,6 +60,7 @@ export const copierCommands = noun("copier", [
       price: text("cli.option.copier.price"),
       title: text("cli.option.copier.title"),
       "ignore-scans": flag("cli.option.copier.ignore-scans"),
+      "site-pays-run-on": flag("admin.copier.site-pays-run-on"),
       "counted-by": text("cli.option.copier.box").parse(findBoxId).as("box"),
     },
     route: "PUT /api/v1/copiers/{copier}",
@@ -71,7 +72,8 @@ export const copierCommands = noun("copier", [
       part: choice(comparedParts, "cli.option.copier.part"),
       lock: flag("cli.option.copier.lock").default(false),
     },
-    run: (context, { name, lock, part = "counted" }) => runTrial(context, name, lock ? "stopped" : part),
+    run: (context, { name, lock, part = "counted" }) =>
+      runTrial(context, name, lock ? "stopped" : part, part === "color"),
   }),
   command("codes <name> <file>", {
     options: {
@@ -124,22 +126,28 @@ const supportColumns = (say: Say): Column<Pick<CopierView, "proof" | "counters">
  * Runs one part of a copier's trial (a test of its counters with real copies), and lists the parts that have
  * not been run yet.
  */
-async function runTrial(context: Context, name: string, part: TrialPart): Promise<Output> {
+async function runTrial(context: Context, name: string, part: TrialPart, isColor: boolean): Promise<Output> {
   const { client, say } = context;
-  context.print(say(part === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${part}`));
+  const lockRequest = isColor ? "admin.copier.lock.color.now" : "admin.copier.lock.now";
+  context.print(say(part === "stopped" ? lockRequest : `copier.trial.now.${part}`));
   const pageCount = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 }[part];
   const value = await client.call("POST /api/v1/copiers/{copier}/trial", {
     params: { copier: name },
     body: { part, made: pageCount },
   });
-  const { trial, counters } = value;
+  const { trial } = value;
   const compared = part === "stopped" ? "counted" : part;
   const result = compared === "counted" ? trial : trial?.[compared];
   const text = result ? describeTrial(say, compared, result).text : "";
-  const features = { color: counters.color, scan: counters.scans, a3: counters.sizes };
-  const untried = (["color", "scan", "a3"] as const).filter(
-    (each) => features[each] !== "unknown" && !trial?.[each],
-  );
+  const untried: string[] = listFurtherParts(value).filter((each) => !trial?.[each]);
+  if (hasColorLock(value) && trial?.colorLocked === undefined) untried.push("color --lock");
   const next = untried.map((each) => say("cli.copier-untried", { name, part: each }));
-  return { value, lines: [`${text} ${say(`copier.control.${value.control}`)}.`, ...next] };
+  return {
+    value,
+    lines: [
+      `${text} ${say(`copier.control.${value.control}`)}.`,
+      trial?.colorLocked === false && say("admin.copier.lock.color.wrong"),
+      ...next,
+    ],
+  };
 }

@@ -141,6 +141,14 @@ export function mergeTrialPart(
   if (part === "counted")
     return { ...result, ...defined({ color: before.color, scan: before.scan, a3: before.a3 }) };
   if (part !== "stopped") return { ...before, [part]: result };
+  // The counters show which line the operator has tried.
+  if (result.alsoMoved?.includes("copy-color"))
+    return {
+      ...before,
+      colorLocked: result.locked === true,
+      runsOn: Math.max(before.runsOn ?? 0, result.runsOn ?? 0),
+    };
   const { locked: _locked, runsOn: _runsOn, ...rest } = before;
-  return { ...rest, ...defined({ locked: result.locked, runsOn: result.runsOn }) };
+  const runsOn = result.runsOn && Math.max(result.runsOn, (before.colorLocked && before.runsOn) || 0);
+  return { ...rest, ...defined({ locked: result.locked, runsOn }) };
 }

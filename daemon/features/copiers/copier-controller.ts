@@ -10,11 +10,13 @@ import { finishInTurns } from "../../runtime/event-loop.ts";
 import { listAffordableFunctions } from "./allowed-functions.ts";
 import { applyCounterReading, applyCounterTrial } from "./attribution.ts";
 import { addListedCodes, applyCodeReading, type CodeReading, type ReadingOutcome } from "./codes/readings.ts";
-import { type CopierRecord, endOpenSessions } from "./copier-state-file.ts";
-import { areCountsEqual, type Counts } from "./counts.ts";
+import { type CopierRecord, endOpenSessions, type UnbookedPages } from "./copier-state-file.ts";
+import { areCountsEqual, type Counts, counterDelta } from "./counts.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import { jobGapMs, PageBooking } from "./page-booking.ts";
 import {
+  haveTermsChanged,
+  moveToRunOn,
   reportIfChanged,
   reportTotals,
   standingOf,
@@ -22,7 +24,7 @@ import {
   termsOf,
 } from "./session-standing.ts";
 import { type ActiveSession, addBookedPages, type CopierUser } from "./session-totals.ts";
-import { filterCopyingSessions, filterUnsettledSessions } from "./sessions.ts";
+import { filterCopyingSessions, filterUnsettledSessions, maxPageGapMs } from "./sessions.ts";
 import { computeSlice, SliceKeeper } from "./slice-keeper.ts";
 import { updateStall } from "./stalls.ts";
 import { StopDetector } from "./stop-detector.ts";
@@ -85,7 +87,9 @@ export class CopierPoint {
    * The functions currently unlocked. Undefined means unknown, as after a restart, and forces the next lock
    * command to be sent.
    */
-  #unlockedFunctions: string | undefined;
+  #unlockedFunctions: readonly CopierFunction[] | undefined;
+  /** How many sides the establishment has paid for since the copier was last unlocked. */
+  #runOnSides = 0;
   #queue: Promise<unknown> = Promise.resolve();
   #cancel: () => void = () => undefined;
   #isClosed = false;
@@ -101,7 +105,7 @@ export class CopierPoint {
     // or the pages that the other box booked would be booked again.
     if (movedAt !== undefined && movedAt !== parts.file.record.movedAt)
       void this.#write(({ unbooked }) => ({ visits: [], unbooked, movedAt }));
-    const { look, visits, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
+    const { look, visits, unbooked, printedAt = Number.NEGATIVE_INFINITY } = parts.file.record;
     this.#stops = new StopDetector(parts.meter.lateMs, look?.counts);
     this.#printedAt = printedAt;
     this.#processedAt = look?.at ?? parts.clock.now();
@@ -109,7 +113,9 @@ export class CopierPoint {
     // the user out.
     const until = Math.min(parts.clock.now(), this.#processedAt + heartbeatMs + terminalSignOutMs);
     if (visits.some(({ to }) => to === undefined))
-      void this.#write((record) => endOpenSessions(record, until));
+      void this.#write((record) =>
+        endOpenSessions(record, until, this.#mayRunOn(unbooked.at(-1)?.at ?? 0, this.#processedAt)),
+      );
     this.#schedulePoll(0);
   }
 
@@ -224,8 +230,8 @@ export class CopierPoint {
   }
 
   /** Books the counted pages without waiting for the end of their run. */
-  async bookRest(): Promise<void> {
-    if (this.record.unbooked.length > 0) await this.#enqueue(() => this.#booking.bookAll());
+  async bookRest(isWanted?: (pages: UnbookedPages) => boolean): Promise<void> {
+    if (this.record.unbooked.length > 0) await this.#enqueue(() => this.#booking.bookAll(isWanted));
   }
 
   /** Reads and books now. Resolves to whether the copier has made, and the box has charged, a user's last page. */
@@ -285,6 +291,8 @@ export class CopierPoint {
   }
 
   async #poll(): Promise<void> {
+    // A run has one price and one payer, so the pages from before a change are booked as they were.
+    if (this.#session && haveTermsChanged(this.#parts, this.#session)) await this.#booking.bookAll();
     const before = this.#lastCounts;
     const counts = await this.#read();
     if (counts) {
@@ -295,7 +303,9 @@ export class CopierPoint {
       await this.#updateLock();
       reportIfChanged(this.#parts, this.#openSession);
     }
-    await this.#booking.bookDue();
+    await this.#booking.bookDue(
+      filterUnsettledSessions(this.record.visits, this.#processedAt, this.#parts.meter.lateMs),
+    );
     this.#reserve();
   }
 
@@ -333,16 +343,20 @@ export class CopierPoint {
       const since = look && { ...look, at: this.#processedAt };
       const printedAt = hasPrinted ? this.#printedAt : undefined;
       await this.#write((record) =>
-        applyCounterReading(
-          { ...record, ...defined({ look: since, printedAt }) },
-          {
-            at: hasMoved ? this.#lastCountsAt : at,
-            counts,
-            lateMs: meter.lateMs,
-            control: controlOf(copier),
-            hasPrinted,
-            ...defined({ a3: copier.trial?.a3 }),
-          },
+        this.#splitOffRunOn(
+          look?.counts ?? counts,
+          counts,
+          applyCounterReading(
+            { ...record, ...defined({ look: since, printedAt }) },
+            {
+              at: hasMoved ? this.#lastCountsAt : at,
+              counts,
+              lateMs: meter.lateMs,
+              control: controlOf(copier),
+              hasPrinted,
+              ...defined({ a3: copier.trial?.a3 }),
+            },
+          ),
         ),
       );
     }
@@ -351,6 +365,33 @@ export class CopierPoint {
     // Booking earlier pages may take seconds, and the new ones must not wait for it.
     this.#reserve();
     reportTotals(this.#parts, this.#openSession);
+  }
+
+  /** Gives the establishment the new sides beyond the purse, up to as many as the trial saw after a lock. */
+  #splitOffRunOn(before: Counts, after: Counts, read: CopierRecord): CopierRecord {
+    const { copier } = this.#parts;
+    if (!copier.sitePaysRunOn || copier.interface !== "coin-box") return read;
+    const { runsOn = 0, a3 } = copier.trial ?? {};
+    const maxSides = runsOn * (a3?.total ? a3.total / a3.made : 1);
+    let record = read;
+    for (const [kind, counter] of [
+      ["color", "copy-color"],
+      ["mono", "copy"],
+    ] as const)
+      for (let left = counterDelta(before, after, counter); left > 0 && this.#runOnSides < maxSides; left--) {
+        const moved = moveToRunOn(this.#parts, record, kind);
+        if (!moved) break;
+        record = moved;
+        this.#runOnSides += 1;
+      }
+    return record;
+  }
+
+  /** Says whether a run may outlast its session. At a copier that anybody can use, the rest may be another's. */
+  #mayRunOn(lastPageAt: number, endedAt: number): boolean {
+    const { copier, meter } = this.#parts;
+    const isGuarded = copier.panel !== undefined || controlOf(copier) === "locked";
+    return isGuarded && endedAt - lastPageAt < Math.max(meter.lateMs, maxPageGapMs);
   }
 
   async #noteStall(until: number): Promise<void> {
@@ -370,10 +411,10 @@ export class CopierPoint {
   }
 
   async #begin(visitor: ActiveSession): Promise<void> {
-    const { meter, clock } = this.#parts;
+    const { meter, clock, copier } = this.#parts;
     // Wait until all pages of the previous session are counted. The monotonic deadline bounds the wait in
     // case the clock is set back.
-    const until = clock.monotonic() + meter.lateMs;
+    const until = clock.monotonic() + meter.lateMs + maxPageGapMs * (1 + (copier.trial?.runsOn ?? 0));
     while (
       meter.open &&
       clock.monotonic() < until &&
@@ -428,10 +469,8 @@ export class CopierPoint {
     await this.#updateLock();
     this.#reserve();
     if (this.record.visits.every(({ to }) => to !== undefined)) return;
-    const { copier, meter, clock } = this.#parts;
-    // A panel lets the next person in while the last one's run is still coming out.
-    const isRunning = copier.panel !== undefined && clock.now() - this.#movedAt < meter.lateMs;
-    await this.#write((record) => endOpenSessions(record, clock.now(), isRunning));
+    const now = this.#parts.clock.now();
+    await this.#write((record) => endOpenSessions(record, now, this.#mayRunOn(this.#movedAt, now)));
   }
 
   /** Unlocks the functions that the user may use and can afford, and locks the rest. */
@@ -439,11 +478,12 @@ export class CopierPoint {
     const { meter, clock, log } = this.#parts;
     if (!meter.open) return;
     const functions = this.#allowedFunctions();
-    const functionsKey = functions.join(" ");
-    if (functionsKey === this.#unlockedFunctions) return;
+    const before = this.#unlockedFunctions;
+    if (functions.join() === before?.join()) return;
     try {
       await meter.open(new Set(functions), clock.timeout(responseTimeoutMs));
-      this.#unlockedFunctions = functionsKey;
+      this.#unlockedFunctions = functions;
+      if (functions.some((each) => !before?.includes(each))) this.#runOnSides = 0;
     } catch (error) {
       log.warn("a copier was neither opened nor closed", { copier: this.#name, error });
     }
@@ -465,8 +505,10 @@ export class CopierPoint {
   #reserve(): void {
     const session = this.#session?.scansOnly ? undefined : this.#session;
     const { terms, unbooked } = standingOf(this.#parts, session);
-    if (session || this.record.unbooked.length === 0)
-      void this.#slices.keep(session && terms && computeSlice(session.user, terms, unbooked));
+    if (session || this.record.unbooked.every(({ user }) => user === undefined))
+      void this.#slices.keep(
+        session && terms && computeSlice(session.user, terms, unbooked, this.#parts.clock.now()),
+      );
   }
 
   #write(change: (record: CopierRecord) => CopierRecord): Promise<void> {

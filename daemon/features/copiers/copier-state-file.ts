@@ -11,7 +11,7 @@ import { makeDirectory, replaceFile } from "../../runtime/files.ts";
 import { encodeInSteps } from "../../runtime/long-json.ts";
 import { createSerialQueue } from "../../runtime/serial-queue.ts";
 import type { CounterAlarm, Counts } from "./counts.ts";
-import type { MadePages } from "./made-pages.ts";
+import type { MadePages, Sides } from "./made-pages.ts";
 import type { CopierSession, Stall } from "./sessions.ts";
 
 /** Pages that a copier has counted, but that are not yet recorded and charged in the replicated state. */
@@ -20,6 +20,8 @@ export interface UnbookedPages extends MadePages {
   readonly activity?: string;
   readonly purse?: Purse;
   readonly review?: CopierReview;
+  /** Further sides, which followed the lock and which the establishment pays. */
+  readonly runOn?: Sides;
   /** Time of the last page among them, ms since 1970. */
   readonly at: number;
   /**

@@ -25,7 +25,7 @@ import { copyRecallsFrom } from "../../state/feature-levels.ts";
 import type { Query } from "../../state/queries.ts";
 import { deductPagesElsewhere, priceUnbookedPages } from "./allowed-functions.ts";
 import { CopierPoint, type CopierPointParts, type CopierSessionHandle } from "./copier-controller.ts";
-import { CopierFile } from "./copier-state-file.ts";
+import { CopierFile, type UnbookedPages } from "./copier-state-file.ts";
 import type { CopierMaker } from "../../printing/printers/snmp/makers/maker-interface.ts";
 import { findMakerByName } from "../../printing/printers/snmp/makers/registry.ts";
 import { createCoinBoxMeter } from "./meters/coin-box.ts";
@@ -33,6 +33,7 @@ import type { CopierMeter } from "./meters/meter-interface.ts";
 import { withCounterReports } from "./meters/reporting.ts";
 import { type CopierPanel, createSimulatedMeter } from "./meters/simulated.ts";
 import { createSnmpMeter, proposeMaker } from "./meters/snmp.ts";
+import { toTermsQuery } from "./session-standing.ts";
 import type { CopierUser } from "./session-totals.ts";
 
 export interface CopiersParts
@@ -169,7 +170,12 @@ export class Copiers {
       const color = hasColor ? { color: terms.prices["copy-color"] } : {};
       const a3 = copier.trial?.a3;
       const large = a3?.total && a3.total % a3.made === 0 ? { pagesPerA3: a3.total / a3.made } : {};
-      return { mono: terms.prices.copy, ...color, ...large, runsOn: sheetsHeldBack(copier, true) };
+      return {
+        mono: terms.prices.copy,
+        ...color,
+        ...large,
+        runsOn: copier.sitePaysRunOn ? 0 : sheetsHeldBack(copier, true),
+      };
     });
     if (!first || others.some((each) => each?.mono !== first.mono || each.color !== first.color))
       return undefined;
@@ -206,13 +212,12 @@ export class Copiers {
    */
   queryTerms(query: Query<"copier-terms">): CopierTerms | undefined {
     const { accounting } = this.#parts;
-    const { name, user } = query;
+    const { user } = query;
     let terms = accounting.query({ ...query, silentBoxes: this.#listSilentBoxes() });
     for (const [copier, { record }] of this.#files) {
       if (copier === query.copier) continue;
       for (const pages of record.unbooked.filter((each) => each.user === user)) {
-        const { activity, purse } = pages;
-        const there = accounting.query({ name, copier, user, ...defined({ activity, purse }) });
+        const there = accounting.query(toTermsQuery(copier, { ...pages, user }, [pages]));
         if (terms && there) terms = deductPagesElsewhere(terms, pages, there);
       }
     }
@@ -228,9 +233,9 @@ export class Copiers {
       );
       const byTerms = Map.groupBy(candidates, ({ user, activity, purse }) => [user, activity, purse].join());
       for (const pages of byTerms.values()) {
-        const { user, activity, purse } = pages[0] ?? {};
-        const query = { name: "copier-terms", copier, ...defined({ activity, purse }) } as const;
-        const terms = user && this.#parts.accounting.query({ ...query, user });
+        const user = pages[0]?.user;
+        const terms =
+          user && this.#parts.accounting.query(toTermsQuery(copier, { ...pages[0], user }, pages));
         if (terms && payingAccount(user, terms.purse) === account)
           sum += priceUnbookedPages(pages, terms).cost;
       }
@@ -312,9 +317,26 @@ export class Copiers {
     await this.bookCounted();
   }
 
-  /** Books the counted pages of all copiers now, also those of a run that goes on. */
-  async bookCounted(): Promise<void> {
-    await Promise.allSettled([...this.#running.values()].map(({ point }) => point.bookRest()));
+  /** Books a user's counted pages, or everybody's, without waiting for the end of their run. */
+  bookCounted(user?: UserId): Promise<void> {
+    return this.#bookRuns((pages) => user === undefined || pages.user === user);
+  }
+
+  /** At a cut-off box, books the runs that may draw on the same quotas as a print. Other runs stay whole. */
+  bookBeforeRelease(job: JobId): Promise<void> {
+    const { accounting } = this.#parts;
+    const owner = accounting.query({ name: "job", id: job })?.sender.user;
+    return this.#bookRuns(
+      ({ user, ...pages }, copier) =>
+        user !== undefined &&
+        (user === owner || accounting.query(toTermsQuery(copier, { ...pages, user }))?.sharesQuota === true),
+    );
+  }
+
+  async #bookRuns(isWanted: (pages: UnbookedPages, copier: CopierName) => boolean): Promise<void> {
+    await Promise.allSettled(
+      [...this.#running].map(([name, { point }]) => point.bookRest((pages) => isWanted(pages, name))),
+    );
   }
 
   #sync(): void {

@@ -1,11 +1,12 @@
 // Handlers that set up copiers, test their counters with real copies (trials) and import their counter files.
 
-import type { Copier } from "../../domain/printers/copier.ts";
+import { type Copier, usesRunSettings } from "../../domain/printers/copier.ts";
 import { defined } from "../../domain/defined.ts";
 import type { CopierName } from "../../domain/ids.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { openList } from "../../runtime/sheets/sheet-reader.ts";
+import { copyRunsFrom } from "../../state/feature-levels.ts";
 import { say } from "../../words/index.ts";
 import { exportCodes } from "./codes/code-list.ts";
 import { importCounters } from "./codes/counter-import.ts";
@@ -42,6 +43,8 @@ export const handlers: Handlers<typeof routes, CopiersContext> = {
     const profile = resolveProfile(context, params.copier, change);
     if (typeof profile === "object") return profile;
     const copier = { name: params.copier, ...change, ...defined({ profile }) } as Copier;
+    if (usesRunSettings(copier) && context.accounting.query({ name: "level" }) < copyRunsFrom)
+      return refuse("upgrade-under-way");
     const saved = await context.accounting.execute({
       name: "set-copier",
       by,

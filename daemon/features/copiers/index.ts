@@ -24,7 +24,7 @@ interface CopiersNeeds extends Pick<CopiersParts, "isBoxSilent" | "notePresence"
   readonly nextNumber: Spool["nextNumber"];
   readonly monitor: Pick<PrinterMonitor, "condition">;
   /** Tells the box how to price and book counted copies, which it needs to judge prints while it is cut off. */
-  readonly deductUnbooked?: (costOf: Copiers["sumUnbookedCost"], book: Copiers["bookCounted"]) => void;
+  readonly deductUnbooked?: (costOf: Copiers["sumUnbookedCost"], book: Copiers["bookBeforeRelease"]) => void;
 }
 
 export function start(
@@ -46,7 +46,7 @@ export function start(
   });
   deductUnbooked?.(
     (account) => copiers.sumUnbookedCost(account),
-    () => copiers.bookCounted(),
+    (job) => copiers.bookBeforeRelease(job),
   );
   core.shutdown.add("copiers", () => copiers.close());
   return { copiers };

@@ -8,6 +8,8 @@ import type { Actor } from "../../domain/money/ledger.ts";
 import type { Money } from "../../domain/money/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { uuidv7 } from "../../runtime/random.ts";
+import { copyRunsFrom } from "../../state/feature-levels.ts";
+import type { CopierSession } from "./sessions.ts";
 import type { CopierFile, CopierRecord, UnbookedPages } from "./copier-state-file.ts";
 import { tallySides } from "./made-pages.ts";
 
@@ -23,7 +25,9 @@ export interface PageBookingParts extends Pick<Core, "clock" | "random" | "log">
 
 type BookedListener = (pages: UnbookedPages, charged: Money) => void;
 
-/** Pages less than this far apart are booked as one job. */
+/** A run goes on after a shorter pause than this, in which somebody lays the next original on the glass. */
+export const runPauseMs = 30_000;
+/** The same for scans, faxes and a file of codes, and in a cluster that cannot reserve for a whole run. */
 export const jobGapMs = 1_500;
 /** Delay before retrying a failed booking. */
 const bookingRetryMs = 10_000;
@@ -40,15 +44,24 @@ export class PageBooking {
   }
 
   /**
-   * Books the pending pages in order, once no further pages are being added to them. Pages that cannot be
-   * booked now are retried later.
+   * Books each run that has ended: by a long pause, or because none of the `unsettled` sessions can add to it.
+   * Pages that cannot be booked now are retried later.
    */
-  async bookDue(): Promise<void> {
-    const { file, clock } = this.#parts;
+  async bookDue(unsettled: readonly CopierSession[]): Promise<void> {
+    const { file, clock, copier, accounting } = this.#parts;
     const now = clock.now();
     if (now - this.#triedAt < bookingRetryMs) return;
+    const isBrief = copier.interface === "codes" || accounting.query({ name: "level" }) < copyRunsFrom;
+    const mayGoOn = ({ job, service, at, user, activity, purse }: UnbookedPages): boolean =>
+      job === undefined &&
+      Math.abs(now - at) < (isBrief || service !== "copy" ? jobGapMs : runPauseMs) &&
+      (user === undefined ||
+        unsettled.some(
+          (each) =>
+            each.user === user && each.from <= at && each.activity === activity && each.purse === purse,
+        ));
     for (const pages of file.record.unbooked) {
-      if (pages.job === undefined && now - pages.at < jobGapMs) continue;
+      if (mayGoOn(pages)) continue;
       if (!(await this.#bookOne(pages))) {
         this.#triedAt = now;
         return;
@@ -56,9 +69,10 @@ export class PageBooking {
     }
   }
 
-  /** Books all pending pages at once, and stops at the first that cannot be booked. */
-  async bookAll(): Promise<void> {
-    for (const pages of this.#parts.file.record.unbooked) if (!(await this.#bookOne(pages))) return;
+  /** Books pending pages at once, and stops at the first that cannot be booked. */
+  async bookAll(isWanted: (pages: UnbookedPages) => boolean = () => true): Promise<void> {
+    for (const pages of this.#parts.file.record.unbooked.filter(isWanted))
+      if (!(await this.#bookOne(pages))) return;
   }
 
   async #bookOne(pages: UnbookedPages): Promise<boolean> {
@@ -67,7 +81,7 @@ export class PageBooking {
     // Save the job id before sending, so that a retry after a crash reuses it and the pages are charged only
     // once.
     if (!pages.job) await file.change((record) => replaceUnbookedPages(record, pages, { ...pages, job }));
-    const { service, user, activity, purse, review, received } = pages;
+    const { service, user, activity, purse, review, received, runOn } = pages;
     const sides = tallySides(pages);
     const booked = await accounting
       .execute({
@@ -79,7 +93,7 @@ export class PageBooking {
         service,
         title: titleOf(received ? "fax-in" : service),
         sides,
-        ...defined({ user, activity, purse, review, received }),
+        ...defined({ user, activity, purse, review, received, runOn: runOn && tallySides(runOn) }),
         madeAt: pages.at,
       })
       .catch((error: unknown) => {

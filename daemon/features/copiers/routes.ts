@@ -64,6 +64,8 @@ const trial = trialResult.extend({
   a3: trialResult.exactOptional(),
   /** True if the copier stopped in mid-job when it was locked. */
   locked: z.literal(true).exactOptional(),
+  /** The same for colour copies. Absent until that was tested. */
+  colorLocked: z.boolean().exactOptional(),
   /** Number of sheets that the copier still printed after it was locked. */
   runsOn: z.int().exactOptional(),
 });
@@ -92,6 +94,7 @@ export const copierView = z
         ),
       ),
     ignoreScans: z.boolean().exactOptional(),
+    sitePaysRunOn: z.boolean().exactOptional(),
     /** Set if people sign in on the copier's own panel. */
     panelSignIn: z.literal(true).exactOptional(),
     ...support,
@@ -179,6 +182,15 @@ export const routes = defineRoutes("printers", {
           note(
             "ignore the scan counter, if copies also increase it",
             "ignorer son compteur de numérisations, si les copies le font aussi avancer",
+          ),
+        ),
+      sitePaysRunOn: z
+        .boolean()
+        .exactOptional()
+        .meta(
+          note(
+            "the establishment pays for sheets that follow the lock, beyond the credit",
+            "l'établissement paie les feuilles sorties après le verrouillage, au-delà du crédit",
           ),
         ),
       box: z

@@ -1,10 +1,10 @@
 // Runs one part of a copier's trial (a test of its counters with real copies) on the box that is connected to
 // it, and saves the result.
-import type { Copier } from "../../domain/printers/copier.ts";
+import { type Copier, usesRunSettings } from "../../domain/printers/copier.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { checkOwn } from "../../http/operator-scope.ts";
-import { fullCopierTrialFrom } from "../../state/feature-levels.ts";
+import { copyRunsFrom, fullCopierTrialFrom } from "../../state/feature-levels.ts";
 import { mergeTrialPart, runCopierTrial, type TrialRequest } from "./copier-calibration.ts";
 import type { CopierPoint } from "./copier-controller.ts";
 import type { CopiersContext } from "./service.ts";
@@ -53,6 +53,8 @@ export async function runTrial(
   if (trial === undefined) return refuse("copier-not-counted", { name: title });
   if (isRefusal(trial)) return trial;
   const mergedTrial = mergeTrialPart(copier.trial, part, trial);
+  if (usesRunSettings({ trial: mergedTrial }) && core.accounting.query({ name: "level" }) < copyRunsFrom)
+    return refuse("upgrade-under-way");
   return core.accounting.execute({
     name: "set-copier",
     by,

@@ -1,11 +1,22 @@
 // Finds the prices and limits of the user who is signed in at a copier, and tells them to the terminal.
 import { defined } from "../../domain/defined.ts";
-import { money } from "../../domain/money/money.ts";
-import { type CopierSessionTotals, type CopierTerms, sheetsHeldBack } from "../../domain/printers/copier.ts";
+import { type Money, money } from "../../domain/money/money.ts";
+import {
+  type CopierFunction,
+  type CopierSessionTotals,
+  type CopierTerms,
+  sheetsHeldBack,
+} from "../../domain/printers/copier.ts";
+import type { CopierName, UserId } from "../../domain/ids.ts";
 import type { Query } from "../../state/queries.ts";
-import { findCopyObstacle, priceUnbookedPages } from "./allowed-functions.ts";
-import type { UnbookedPages } from "./copier-state-file.ts";
-import { tallySides } from "./made-pages.ts";
+import {
+  computeShortfall,
+  findCopyObstacle,
+  listAffordableFunctions,
+  priceUnbookedPages,
+} from "./allowed-functions.ts";
+import type { CopierRecord, UnbookedPages } from "./copier-state-file.ts";
+import { addSides, tallySides } from "./made-pages.ts";
 import type { CopierMeter } from "./meters/meter-interface.ts";
 import type { PageBookingParts } from "./page-booking.ts";
 import { type ActiveSession, copiesOf, sumSession } from "./session-totals.ts";
@@ -18,16 +29,47 @@ export interface StandingParts extends PageBookingParts {
 
 /** The user's current prices and limits, given what they have copied in this session. */
 export function termsOf(parts: StandingParts, session: ActiveSession): CopierTerms | undefined {
-  const { accounting, copier, file, queryTerms = (query) => accounting.query(query) } = parts;
-  const { user, activity, purse } = session;
+  const { copier, file } = parts;
   const made = tallySides(copiesOf(session, file.record));
-  return queryTerms({
-    name: "copier-terms",
-    copier: copier.name,
-    user,
-    made,
-    ...defined({ activity, purse }),
-  });
+  return askTerms(parts, { ...toTermsQuery(copier.name, session, file.record.unbooked), made });
+}
+
+const askTerms = ({ accounting, queryTerms }: StandingParts, query: Query<"copier-terms">) =>
+  queryTerms ? queryTerms(query) : accounting.query(query);
+
+/** Builds the query for a person's terms, at the prices of their latest run among `unbooked`. */
+export function toTermsQuery(
+  copier: CopierName,
+  { user, activity, purse }: Pick<UnbookedPages, "activity" | "purse"> & { readonly user: UserId },
+  unbooked: readonly UnbookedPages[] = [],
+): Query<"copier-terms"> {
+  const run = unbooked.findLast((each) => each.user === user && each.service === "copy");
+  return { name: "copier-terms", copier, user, ...defined({ activity, purse, run: run && tallySides(run) }) };
+}
+
+/** Says whether the hours, the prices or the payer have changed since the last call for this session. */
+export function haveTermsChanged(parts: StandingParts, session: ActiveSession): boolean {
+  const { functions, prices, purse } = askTerms(parts, toTermsQuery(parts.copier.name, session)) ?? {};
+  const before = session.terms;
+  session.terms = JSON.stringify([functions, prices, purse]);
+  return before !== undefined && before !== session.terms;
+}
+
+/** Moves a side that was just counted to its run's `runOn`. Returns undefined if the purse can pay for it. */
+export function moveToRunOn(
+  parts: StandingParts,
+  record: CopierRecord,
+  kind: "mono" | "color",
+): CopierRecord | undefined {
+  const run = record.unbooked.findLast(({ service, at }) => service === "copy" && at === record.look?.at);
+  const user = run?.user;
+  if (!user || run.job || run[kind] === 0) return undefined;
+  const own = record.unbooked.filter((each) => each.user === user);
+  const terms = askTerms(parts, toTermsQuery(parts.copier.name, { ...run, user }, own));
+  if (terms?.credit === undefined || priceUnbookedPages(own, terms).cost <= terms.credit) return undefined;
+  const none = { mono: 0, color: 0 };
+  const moved = { ...run, [kind]: run[kind] - 1, runOn: addSides(run.runOn ?? none, { ...none, [kind]: 1 }) };
+  return { ...record, unbooked: record.unbooked.map((each) => (each === run ? moved : each)) };
 }
 
 /** The signed-in user's unbooked pages, and their terms unless they must first choose an activity. */
@@ -45,30 +87,41 @@ export function reportTotals(parts: StandingParts, session: ActiveSession | unde
   const terms = session && termsOf(parts, session);
   if (!terms) return;
   const outlook = findOutlook(parts, session);
-  session.obstacle = outlook.obstacle;
-  session.left = outlook.left;
+  session.outlook = JSON.stringify(outlook);
   session.copied({ ...sumSession(session, parts.file.record, terms), ...outlook });
 }
 
 /** Tells the terminal of a change that no copy caused, such as a coin. */
 export function reportIfChanged(parts: StandingParts, session: ActiveSession | undefined): void {
-  if (!session) return;
-  const { obstacle, left } = findOutlook(parts, session);
-  if (obstacle !== session.obstacle || left !== session.left) reportTotals(parts, session);
+  if (session && JSON.stringify(findOutlook(parts, session)) !== (session.outlook ?? "{}"))
+    reportTotals(parts, session);
 }
 
 /** A copier that cannot be locked copies for everybody. */
 function findOutlook(
   parts: StandingParts,
   session: ActiveSession,
-): Pick<CopierSessionTotals, "obstacle" | "refusal" | "left" | "missing"> {
+): Pick<CopierSessionTotals, "obstacle" | "refusal" | "left" | "missing" | "missingForColor"> {
   const { terms, unbooked } = standingOf(parts, session);
   if (!terms || !parts.meter.open) return {};
   const runsOn = sheetsHeldBack(parts.copier, session.isVisitor);
   const obstacle = parts.file.record.doubt ? "right" : findCopyObstacle(terms, unbooked, runsOn);
   const refusal = obstacle === "right" ? terms.refusal : undefined;
-  if (!session.isVisitor || terms.credit === undefined || terms.purse) return defined({ obstacle, refusal });
-  const left = terms.credit - priceUnbookedPages(unbooked, terms).cost;
-  const missing = obstacle === "credit" ? money((runsOn + 1) * terms.prices.copy - left) : undefined;
-  return { left: money(Math.max(0, left)), ...defined({ obstacle, refusal, missing }) };
+  if (terms.credit === undefined || terms.purse) return defined({ obstacle, refusal });
+  // An amount is named only where paying it opens the function.
+  const { credit, ...ifPaid } = terms;
+  const payable =
+    terms.isCutOff || obstacle === "right" ? [] : listAffordableFunctions(ifPaid, unbooked, runsOn);
+  const missingFor = (each: CopierFunction): Money | undefined =>
+    (payable.includes(each) && money(computeShortfall(terms, unbooked, runsOn, each))) || undefined;
+  const hasColor = parts.file.record.look?.counts["copy-color"] !== undefined;
+  return defined({
+    obstacle,
+    refusal,
+    left: session.isVisitor
+      ? money(Math.max(0, credit - priceUnbookedPages(unbooked, terms).cost))
+      : undefined,
+    missing: obstacle && (missingFor("copy") ?? missingFor("copy-color")),
+    missingForColor: hasColor && runsOn > 0 && !terms.sitePaysRunOn ? missingFor("copy-color") : undefined,
+  });
 }

@@ -1,6 +1,6 @@
 // Adds up the pages and the price of the session that is open at a copier, for display at its terminal.
 import type { Purse } from "../../domain/limits/purse.ts";
-import type { CopierSessionTotals, CopierTerms, CopyObstacle } from "../../domain/printers/copier.ts";
+import type { CopierSessionTotals, CopierTerms } from "../../domain/printers/copier.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import { priceUnbookedPages } from "./allowed-functions.ts";
@@ -25,10 +25,10 @@ export interface ActiveSession extends CopierUser {
   charged: Money;
   /** Booked copies. */
   copies: Sides;
-  /** What the terminal was last told keeps the user from copying. */
-  obstacle?: CopyObstacle | undefined;
-  /** What the terminal was last told of a visitor's credit. */
-  left?: Money | undefined;
+  /** What the terminal was last told of obstacles and credit, as JSON. */
+  outlook?: string;
+  /** The terms at the last reading, whatever was copied, as JSON. */
+  terms?: string;
 }
 
 /** All copies of this session, booked or not. */

@@ -16,6 +16,13 @@ export interface CopierSession {
   readonly scansOnly?: true;
 }
 
+/** The longest that a slow copier takes from one side of a run to the next. */
+export const maxPageGapMs = 5_000;
+
+/** Until when a session's pages may be counted. */
+const lastCountOf = ({ to = Number.POSITIVE_INFINITY, isRunning }: CopierSession, lateMs: number): number =>
+  to + Math.max(lateMs, isRunning ? maxPageGapMs : 0);
+
 export const filterCopyingSessions = (sessions: readonly CopierSession[]): readonly CopierSession[] =>
   sessions.filter(({ scansOnly }) => !scansOnly);
 
@@ -47,9 +54,7 @@ export function findSessionForPages(
   interval: ReadingInterval,
 ): CopierSession | "nobody" | "two" {
   const { since, until, lateMs, isLocked } = interval;
-  const candidates = sessions.filter(
-    ({ from, to = Number.POSITIVE_INFINITY }) => from < until && to + lateMs > since,
-  );
+  const candidates = filterUnsettledSessions(sessions, since, lateMs).filter(({ from }) => from < until);
   const [first, ...others] = candidates;
   if (!first) return "nobody";
   if (others.some(({ user }) => user !== first.user)) return "two";
@@ -73,7 +78,7 @@ export const filterUnsettledSessions = (
   sessions: readonly CopierSession[],
   since: number,
   lateMs: number,
-): readonly CopierSession[] => sessions.filter(({ to = Number.POSITIVE_INFINITY }) => to + lateMs > since);
+): readonly CopierSession[] => sessions.filter((session) => lastCountOf(session, lateMs) > since);
 
 /**
  * Moves the end of a session that ended during a run to the run's latest pages, counted between `since` and
@@ -85,5 +90,7 @@ export const extendRunningSessions = (
 ): readonly CopierSession[] =>
   sessions.map((session) => {
     const { isRunning, to = until } = session;
-    return isRunning && to + lateMs > since ? { ...session, to: Math.max(to, until) } : session;
+    return isRunning && lastCountOf(session, lateMs) > since
+      ? { ...session, to: Math.max(to, until) }
+      : session;
   });

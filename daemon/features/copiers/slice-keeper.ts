@@ -1,35 +1,45 @@
 // Keeps money reserved for the session at a copier: for the pages that are not booked yet, and the next few.
 import { defined } from "../../domain/defined.ts";
-import { mapUse, type QuotaUse } from "../../domain/limits/quota-usage.ts";
+import { mapUse, noUse, type QuotaUse } from "../../domain/limits/quota-usage.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { sliceLifetimeMs } from "../../domain/money/copier-slice.ts";
 import { money, zero } from "../../domain/money/money.ts";
 import type { CopierTerms } from "../../domain/printers/copier.ts";
 import { createSerialQueue } from "../../runtime/serial-queue.ts";
 import type { Command } from "../../state/commands.ts";
-import { copierSlicesFrom } from "../../state/feature-levels.ts";
-import { priceUnbookedPages } from "./allowed-functions.ts";
+import { copierSlicesFrom, copyRunsFrom } from "../../state/feature-levels.ts";
+import { priceUnbookedPages, sumQuotaUse } from "./allowed-functions.ts";
 import type { UnbookedPages } from "./copier-state-file.ts";
 import type { PageBookingParts } from "./page-booking.ts";
+import { maxPageGapMs } from "./sessions.ts";
 
-type Slice = Pick<Command<"reserve-copies">, "user" | "purse" | "amount" | "made" | "offered">;
+type Slice = Pick<Command<"reserve-copies">, "user" | "purse" | "amount" | "made" | "offered" | "capped">;
 
 /** What a fast copier makes between two readings of its counters. */
 const sidesAhead = 5;
 
-/** Returns the slice that a session needs. A purse without a limit needs none. */
+/** Returns the slice that a session needs. It needs none if neither purse nor quota limits it. */
 export function computeSlice(
   user: UserId,
   terms: CopierTerms,
   unbooked: readonly UnbookedPages[],
+  now: number,
 ): Slice | undefined {
   const made = money(priceUnbookedPages(unbooked, terms).cost);
   const dearest = Math.max(0, ...terms.functions.map((each) => terms.prices[each]));
-  const amount = money(made + sidesAhead * dearest);
-  const offered = defined({ offered: sumOfferedPages(terms, unbooked) });
-  return terms.credit === undefined
+  // In a pause the person may turn to their prints, which can have all that is not yet copied.
+  const isPaused = made > 0 && !terms.purse && unbooked.every(({ at }) => now - at > maxPageGapMs);
+  const use = sumQuotaUse(unbooked, terms);
+  const capped =
+    use.pages + use.amount > 0 && (terms.pages ?? terms.colorPages ?? terms.amount) !== undefined
+      ? { use: { ...use, sheets: use.pages }, ...defined({ activity: terms.countedActivity }) }
+      : undefined;
+  // An amount of 0 would end the slice, which free copies need for their quotas.
+  const amount = money(Math.max(made + (isPaused ? 0 : sidesAhead * dearest), capped ? 1 : 0));
+  const offered = sumOfferedPages(terms, unbooked);
+  return terms.credit === undefined && !capped
     ? undefined
-    : { user, purse: terms.purse ?? "credit", amount, made, ...offered };
+    : { user, purse: terms.purse ?? "credit", amount, made, ...defined({ offered, capped }) };
 }
 
 /** Returns what is offered of a run's pages, if a few more of its kind follow. */
@@ -73,15 +83,20 @@ export class SliceKeeper {
     this.#sentAt = now;
     if (before && (before.user !== after?.user || before.purse !== after.purse))
       await this.#send({ ...before, amount: zero });
+    // A renewal without `capped` would leave the quotas' slices as they are.
+    else if (before?.capped && after && !after.capped)
+      return this.#send({ ...after, capped: { ...before.capped, use: noUse } });
     if (after) await this.#send(after);
   }
 
   /** A cut-off box is refused, and copies within its allowances. */
-  async #send(slice: Slice): Promise<void> {
+  async #send({ capped, ...slice }: Slice): Promise<void> {
     const { accounting, copier, by, log } = this.#parts;
-    if (accounting.query({ name: "level" }) < copierSlicesFrom) return;
+    const level = accounting.query({ name: "level" });
+    if (level < copierSlicesFrom) return;
+    const quotas = level < copyRunsFrom ? {} : defined({ capped });
     await accounting
-      .execute({ name: "reserve-copies", by, copier: copier.name, ...slice })
+      .execute({ name: "reserve-copies", by, copier: copier.name, ...slice, ...quotas })
       .catch((error: unknown) =>
         log.info("money for copies is reserved later", { copier: copier.name, error }),
       );

@@ -39,12 +39,13 @@ export function toPartsField(
 
 /** Says what a later part of a job is. */
 export function describePart(
-  { job, service = "print" }: Pick<JobRow, "job" | "service">,
+  { job, service = "print", purse }: Pick<JobRow, "job" | "service" | "purse">,
   language: Language,
 ): string | undefined {
   if (isFirstPart(job)) return undefined;
   if (isLatePages(job)) return say(language, "rest.late");
-  return say(language, service === "print" ? "rest.part" : "rest.beyond-budget");
+  if (service === "print") return say(language, "rest.part");
+  return say(language, purse === "establishment" ? "rest.run-on" : "rest.beyond-budget");
 }
 
 function toEndedPart(row: JobRow, language: Language): Part {

@@ -135,6 +135,7 @@ const copied = z.object({
   offered: optionalFlag,
   left: optionalMoney,
   missing: optionalMoney,
+  missingForColor: optionalMoney,
 });
 const person = {
   person: z.string(),

@@ -30,7 +30,7 @@ export const problems = {
     "This account is closed. Only its balance of {balance} can still be settled.",
   "refused.account-info-needed": "This job has no owner. An administrator can assign it.",
   "refused.account-limit-reached": "Not enough credit. Add credit or print fewer pages.",
-  "refused.credit-at-copier": "Your free pages are reserved at a copier. Try again after the copies.",
+  "refused.credit-at-copier": "The remaining pages are reserved at a copier. Try again after the copies.",
   "refused.credit-at-copier.total": "{total} is reserved at a copier. Try again after the copies.",
   "refused.account-limit-reached.missing": "Not enough credit. You need {missing} more.",
   "refused.account-limit-reached.here":

@@ -33,7 +33,7 @@ export const problems: Translation<typeof english> = {
   "refused.account-info-needed":
     "Cette impression n'a pas de propriétaire. Un administrateur peut l'attribuer.",
   "refused.account-limit-reached": "Crédit insuffisant. Ajoutez du crédit ou imprimez moins de pages.",
-  "refused.credit-at-copier": "Un copieur réserve vos pages offertes. Réessayez après les copies.",
+  "refused.credit-at-copier": "Un copieur réserve les pages restantes. Réessayez après les copies.",
   "refused.credit-at-copier.total": "Un copieur réserve {total}. Réessayez après les copies.",
   "refused.account-limit-reached.missing": "Crédit insuffisant : il manque {missing}.",
   "refused.account-limit-reached.here":

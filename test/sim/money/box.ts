@@ -19,7 +19,7 @@ import type { Link } from "../boxes/cluster.ts";
 import { SimCopy, type SimReader } from "../boxes/copy.ts";
 import { SimDisk, type Step } from "../boxes/disk.ts";
 import { type BoxLifetime, clockOf } from "../clock.ts";
-import { SimCopier } from "./copier.ts";
+import { type CopierKind, SimCopier } from "./copier.ts";
 import { PaymentDisk, type PaymentWorld, startPayments } from "./payment-service.ts";
 
 /** A change bears the time of its decision, and is committed at most this much later. */
@@ -53,10 +53,10 @@ export class SiteBox {
   /** Time of the first commit that the box's replica lacks. */
   #staleSince: number | undefined;
 
-  constructor(site: PaymentWorld, id: BoxId, { hasLock }: Pick<SimCopier, "hasLock">) {
+  constructor(site: PaymentWorld, id: BoxId, copier: CopierKind) {
     this.#site = site;
     this.id = id;
-    this.copier = new SimCopier(site, this, hasLock);
+    this.copier = new SimCopier(site, this, copier);
   }
 
   /** The box has received all of the cluster's changes up to this time. */

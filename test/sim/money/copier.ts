@@ -1,7 +1,6 @@
 // The copier beside a simulated box. The production controller reads its counters, locks it if it has a lock, and
 // books its pages. The auditor is told of each side as it comes out.
 import type { Accounting } from "../../../daemon/accounting.ts";
-import { defined } from "../../../daemon/domain/defined.ts";
 import type { AccountId, BoxId, CopierName } from "../../../daemon/domain/ids.ts";
 import { payingAccount } from "../../../daemon/domain/limits/purse.ts";
 import type { Copier, CopierFunction } from "../../../daemon/domain/printers/copier.ts";
@@ -12,6 +11,7 @@ import type { CopierRecord } from "../../../daemon/features/copiers/copier-state
 import { areCountsEqual } from "../../../daemon/features/copiers/counts.ts";
 import type { CopierMeter } from "../../../daemon/features/copiers/meters/meter-interface.ts";
 import type { Command, CommandName, Outcome } from "../../../daemon/state/commands.ts";
+import { toTermsQuery } from "../../../daemon/features/copiers/session-standing.ts";
 import type { CopiedSide } from "./audit/observations.ts";
 import type { BoxLifetime } from "../clock.ts";
 import type { World } from "./world.ts";
@@ -20,6 +20,9 @@ export const counterLagMs = 1_000;
 const pollMs = 500;
 
 export type CopyRequest = Pick<CopiedSide, "user" | "isColor" | "choice" | "isInDoubt">;
+
+/** "running-on" lets one more side out after its lock, which the site has chosen to pay. */
+export type CopierKind = "counting" | "locking" | "running-on";
 
 interface CountingBox {
   readonly id: BoxId;
@@ -41,7 +44,8 @@ export class SimCopier {
   /** What the box keeps on its disk. */
   #record: CopierRecord = { visits: [], unbooked: [] };
 
-  constructor(site: World, box: CountingBox, hasLock: boolean) {
+  constructor(site: World, box: CountingBox, kind: CopierKind) {
+    const hasLock = kind !== "counting";
     this.#site = site;
     this.#box = box;
     this.hasLock = hasLock;
@@ -50,7 +54,13 @@ export class SimCopier {
       address: "simulated",
       box: box.id,
       interface: hasLock ? "coin-box" : "counters",
-      trial: { at: 0, made: 1, counted: 1, ...(hasLock ? { locked: true } : {}) },
+      trial: {
+        at: 0,
+        made: 1,
+        counted: 1,
+        ...(hasLock ? { locked: true, runsOn: kind === "locking" ? 0 : 2 } : {}),
+      },
+      sitePaysRunOn: kind === "running-on",
     };
   }
 
@@ -59,11 +69,13 @@ export class SimCopier {
     return this.#record.unbooked.length === 0 && areCountsEqual(this.#record.look?.counts, this.#counts);
   }
 
-  /** Copies one side, and returns false if the lock forbids that. */
-  press(request: CopyRequest): boolean {
+  /** Copies one side, and returns false if the lock forbids a further one. `isFed` says that its sheet is on its way. */
+  press(request: CopyRequest, isFed = false): boolean {
     const { auditor, now, isQuiet } = this.#site;
     const counter = request.isColor ? "copy-color" : "copy";
-    if (this.hasLock && !this.#unlocked.has(counter)) return false;
+    const isOpen = !this.hasLock || this.#unlocked.has(counter);
+    const { sitePaysRunOn = false } = this.settings;
+    if (!isOpen && !(isFed && sitePaysRunOn)) return false;
     this.#counts[counter] += 1;
     this.lastSideAt = now;
     auditor.observe({
@@ -73,8 +85,9 @@ export class SimCopier {
       at: now,
       knownAt: this.#box.knownAt,
       isQuiet,
+      sitePaysRunOn,
     });
-    return true;
+    return isOpen;
   }
 
   /** Starts the controller for one run of the box. After a crash nothing answers it any more. */
@@ -114,13 +127,8 @@ export class SimCopier {
   /** Returns what an account will pay for the pages that are counted and not yet booked. */
   sumUnbookedCost(accounting: Accounting, account: AccountId): number {
     return sumBy(this.#record.unbooked, (pages) => {
-      const { user, activity, purse } = pages;
-      const query = {
-        name: "copier-terms",
-        copier: this.settings.name,
-        ...defined({ activity, purse }),
-      } as const;
-      const terms = user && accounting.query({ ...query, user });
+      const { user } = pages;
+      const terms = user && accounting.query(toTermsQuery(this.settings.name, { ...pages, user }, [pages]));
       return terms && payingAccount(user, terms.purse) === account
         ? priceUnbookedPages([pages], terms).cost
         : 0;

@@ -68,6 +68,7 @@ const otherEvents = [
   "copy at a box that was cut off",
   "copy beyond the credit",
   "copy beyond a budget",
+  "copy after a lock, paid by the site",
   "copy of nobody",
   "copy of two",
   "copier that stayed locked",
@@ -128,6 +129,7 @@ export type EventName = (typeof eventNames)[number];
 /** Events that happen in fewer than one life out of four, so that only a long run must have them. */
 export const rareEvents: ReadonlySet<EventName> = new Set<EventName>([
   "copy beyond a budget",
+  "copy after a lock, paid by the site",
   "debt paid",
   "late line of a statement",
   "order canceled after a stop",
@@ -157,6 +159,8 @@ function paperEventOf(row: Row): EventName | undefined {
   if (row.kind === "charge" && !row.purse && row.legs.some(({ balance = 0 }) => balance < 0))
     return row.reservation?.startsWith("copy.") ? "copy beyond the credit" : "print on overdraft";
   if (row.kind !== "job" || row.ended !== "completed") return undefined;
+  if (row.job !== firstPartOf(row.job) && row.service && row.purse === "establishment")
+    return "copy after a lock, paid by the site";
   if (row.job !== firstPartOf(row.job))
     return row.service ? "copy beyond a budget" : "order finished by hand after a stop";
   if (row.review === "copied-by-two") return "copy of two";

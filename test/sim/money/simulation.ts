@@ -44,7 +44,7 @@ const actionsPerDay = 30;
 const gaps = [1, 1, 1, 2, 3, 8, 20, 35, 75, 130];
 
 /** How long a cut-off box is given to book its copies before the day ends. */
-const copyBookingMs = 45_000;
+const copyBookingMs = 75_000;
 
 const repeatByWeight = (actions: readonly Action[]): readonly Action["run"][] =>
   actions.flatMap((action) => Array.from({ length: action.weight }, () => action.run));

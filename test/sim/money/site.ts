@@ -58,7 +58,13 @@ export class Site implements PaymentWorld {
     const onCommit = (changes: RevisionChanges): void => this.#publish(changes);
     this.cluster = new SimCluster(this.time, this.chance, this.ledger.attach(decide), { lateMs, onCommit });
     const counting = this.chance.pick(["main", "annex", "kiosk"]);
-    const createBox = (id: string): SiteBox => new SiteBox(this, id as BoxId, { hasLock: id !== counting });
+    const runningOn = counting === "annex" ? "kiosk" : "annex";
+    const createBox = (id: string): SiteBox =>
+      new SiteBox(
+        this,
+        id as BoxId,
+        id === counting ? "counting" : id === runningOn ? "running-on" : "locking",
+      );
     this.boxes = [createBox("main"), createBox("annex"), createBox("kiosk")];
     this.office = this.#openOffice();
   }

@@ -29,6 +29,7 @@ const copierInterfaces = ["counters", "coin-box", "codes", "none"] as const;
 type Draft = Record<"address" | "terminal" | "printer" | "profile" | "module" | "box", string> & {
   readonly interface: CopierView["interface"];
   readonly ignoreScans: boolean;
+  readonly sitePaysRunOn: boolean;
 };
 
 type CopierValues = Draft & { readonly name: string };
@@ -42,6 +43,7 @@ const toDraft = ({
   box = "",
   interface: copierInterface = "counters",
   ignoreScans = false,
+  sitePaysRunOn = false,
 }: Partial<CopierView> = {}): Draft => ({
   address,
   terminal,
@@ -51,6 +53,7 @@ const toDraft = ({
   box,
   interface: copierInterface,
   ignoreScans,
+  sitePaysRunOn,
 });
 
 /** If no box is chosen, omit the field: the copier is then assigned to the box that handles the request. */
@@ -95,6 +98,9 @@ export function CopierForm({ copier, done }: Props) {
       <CountingFields form={form} />
       {copier && draft.interface === "counters" && (
         <CheckboxField {...labelled("admin.copier.ignore-scans")} {...form.bind("ignoreScans")} />
+      )}
+      {draft.interface === "coin-box" && (
+        <CheckboxField {...labelled("admin.copier.site-pays-run-on")} {...form.bind("sitePaysRunOn")} />
       )}
       <FormFoot label={say(copier ? "page.save" : "admin.copiers.add")}>
         {copier && <RemoveCopierButton copier={copier} done={() => done(name)} />}

@@ -3,15 +3,31 @@
 import { Alert, Button, Group, Stack, Text } from "@mantine/core";
 import { useEffect } from "react";
 import type { CopierView } from "../../../daemon/features/copiers/routes.ts";
-import { type ComparedPart, comparedParts, describeTrial } from "../../../daemon/words/copier-trial.ts";
+import {
+  type ComparedPart,
+  comparedParts,
+  describeTrial,
+  hasColorLock,
+  listFurtherParts,
+} from "../../../daemon/words/copier-trial.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { ErrorAlert, ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 
-type Part = ComparedPart | "stopped";
+type Part = ComparedPart | "stopped" | "stopped-color";
 
-const pagesByPart: Readonly<Record<Part, number>> = { counted: 3, stopped: 10, color: 1, scan: 1, a3: 1 };
-const featureByPart = { color: "color", scan: "scans", a3: "sizes" } as const;
+const pagesByPart: Readonly<Record<Part, number>> = {
+  counted: 3,
+  stopped: 10,
+  "stopped-color": 10,
+  color: 1,
+  scan: 1,
+  a3: 1,
+};
+const lockRequests = {
+  stopped: "admin.copier.lock.now",
+  "stopped-color": "admin.copier.lock.color.now",
+} as const;
 
 interface Props {
   readonly copier: CopierView;
@@ -25,19 +41,23 @@ export function CopierTrial({ copier, startsAtOnce }: Props) {
   const params = { copier: copier.name };
   const run = useApiAction("POST /api/v1/copiers/{copier}/trial", (part: Part) => ({
     params,
-    body: { part, made: pagesByPart[part] },
+    body: { part: part === "stopped-color" ? "stopped" : part, made: pagesByPart[part] },
   }));
   const running = run.isPending ? run.variables : undefined;
-  const { trial, alarm, counters, control } = copier;
+  const { trial, alarm, control } = copier;
   const isCounted = trial !== undefined && describeTrial(say, "counted", trial).isRight;
   useEffect(() => {
     if (startsAtOnce) run.mutate(isCounted ? "stopped" : "counted");
   }, [startsAtOnce, isCounted, run.mutate]);
   const isWired = copier.interface === "coin-box";
-  const extraParts = (["color", "scan", "a3"] as const).filter(
-    (part) =>
-      isCounted && (trial[part] || (part === "a3" && isWired) || counters[featureByPart[part]] !== "unknown"),
-  );
+  const extraParts = isCounted ? listFurtherParts(copier) : [];
+  const testsColorLock = trial?.locked && hasColorLock(copier);
+  const untried = [
+    ...extraParts
+      .filter((part) => !trial?.[part])
+      .map((part) => say(`copier.price.${priceKindByPart[part]}`)),
+    ...(testsColorLock && trial.colorLocked === undefined ? [say("admin.copier.untried.lock")] : []),
+  ];
   const renderButton = (part: Part, label: string, isDone: boolean) => (
     <Button key={part} variant={isDone ? "default" : "filled"} onClick={() => run.mutate(part)}>
       {label}
@@ -56,9 +76,18 @@ export function CopierTrial({ copier, startsAtOnce }: Props) {
       {run.isSuccess && run.variables === "stopped" && !run.data.trial?.locked && (
         <ErrorAlert>{say("admin.copier.lock.wrong")}</ErrorAlert>
       )}
+      {trial?.colorLocked && <StatusBadge tone="ready">{say("admin.copier.lock.color.right")}</StatusBadge>}
+      {trial?.colorLocked === false && <ErrorAlert>{say("admin.copier.lock.color.wrong")}</ErrorAlert>}
+      {untried.length > 0 && !running && (
+        <StatusBadge tone="waiting">{say("admin.copier.untried", { parts: untried.join(", ") })}</StatusBadge>
+      )}
       {running ? (
         <Alert role="status">
-          {say(running === "stopped" ? "admin.copier.lock.now" : `copier.trial.now.${running}`)}
+          {say(
+            running === "stopped" || running === "stopped-color"
+              ? lockRequests[running]
+              : `copier.trial.now.${running}`,
+          )}
         </Alert>
       ) : (
         <Group gap="xs">
@@ -71,6 +100,8 @@ export function CopierTrial({ copier, startsAtOnce }: Props) {
             ),
           )}
           {isCounted && isWired && renderButton("stopped", say("admin.copier.lock"), trial.locked === true)}
+          {testsColorLock &&
+            renderButton("stopped-color", say("admin.copier.lock.color"), trial.colorLocked === true)}
         </Group>
       )}
       <ProblemNotice error={run.error} />

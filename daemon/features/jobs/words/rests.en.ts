@@ -11,6 +11,7 @@ export const rests = {
   "rest.kept": "The missing pages were kept for you to print elsewhere.",
   "rest.late": "These pages came out after the print was stopped.",
   "rest.late.refund": "[[If you have them twice, ask for a refund.]]",
+  "rest.run-on": "These sheets came out as the copier was stopping.",
   "rest.beyond-budget": "Beyond what the budget could pay at the time.",
   "rest.part": "Rest of a stopped print.",
   "rest.finish": "Finish elsewhere",

@@ -15,6 +15,7 @@ export const rests: Translation<typeof english> = {
   "rest.kept": "La suite a été gardée pour une autre imprimante.",
   "rest.late": "Ces pages sont sorties après l'arrêt de l'impression.",
   "rest.late.refund": "[[Si vous les avez en double, demandez un remboursement.]]",
+  "rest.run-on": "Feuilles sorties pendant l'arrêt du copieur.",
   "rest.beyond-budget": "Au-delà de ce que le budget pouvait alors payer.",
   "rest.part": "Suite d'une impression arrêtée.",
   "rest.finish": "Terminer ailleurs",

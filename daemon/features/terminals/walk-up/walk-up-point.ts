@@ -116,8 +116,8 @@ export class WalkUpPoint implements WalkUpService {
     return true;
   }
 
-  bookCopies(): Promise<void> {
-    return this.#parts.copiers.bookCounted();
+  bookCopies(user: UserId): Promise<void> {
+    return this.#parts.copiers.bookCounted(user);
   }
 
   async settle(visitor: LeavingVisitor): Promise<VisitEnding> {

@@ -9,6 +9,8 @@ export const photocopy = {
   "photocopy.size.mono": "{size} black",
   "photocopy.size.color": "{size} colour",
   "photocopy.deposit": "{amount} deposit, returned at the end",
+  "photocopy.deposit.color": "{amount} deposit ({color} for colour), returned at the end",
+  "photocopy.missing.color": "For colour, you need {amount} more.",
   "photocopy.type-code": "Type your code",
   "photocopy.change.exact": "Gives change",
   "photocopy.change.partial": "Change in {coin} coins, the rest as a voucher",

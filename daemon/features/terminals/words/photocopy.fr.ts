@@ -12,6 +12,8 @@ export const photocopy: Translation<typeof english> = {
   "photocopy.size.mono": "{size} noir",
   "photocopy.size.color": "{size} couleur",
   "photocopy.deposit": "Caution de {amount}, rendue à la fin",
+  "photocopy.deposit.color": "Caution de {amount} ({color} en couleur), rendue à la fin",
+  "photocopy.missing.color": "Pour la couleur, il manque {amount}.",
   "photocopy.type-code": "Tapez votre code",
   "photocopy.change.exact": "Rend la monnaie",
   "photocopy.change.partial": "Monnaie en pièces de {coin}, le reste en bon",

@@ -13,8 +13,9 @@ import { bookingRetryMs, type CashlessParts, reportInterruptedPayment } from "./
 export interface CardPayment {
   /**
    * Finishes the card payment. Call it when the job that it pays for has been printed or its owner has left.
+   * `isSpent` says that it pays for copies that are not booked yet.
    */
-  done(): Promise<void>;
+  done(isSpent?: boolean): Promise<void>;
   /** Says whether none of it is spent, so that finishing it now would revert it. */
   isUnspent(): boolean;
 }
@@ -107,7 +108,7 @@ export class CardTerminal {
     }
     this.#printing = payment.n;
     const isUnspent = (): boolean => this.#spendable(user) >= before + payment.amount;
-    return { isUnspent, done: () => this.#endPrint(payment, !isUnspent()) };
+    return { isUnspent, done: (isSpent) => this.#endPrint(payment, isSpent || !isUnspent()) };
   }
 
   async #endPrint(payment: CardPaymentRecord, isSpent: boolean): Promise<void> {

@@ -1,7 +1,8 @@
 // Decides quotas: administrators set them, each release reserves from them, and they reset every period.
 import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
 import type { Purse } from "../../../domain/limits/purse.ts";
-import { availableCredit } from "../../../domain/money/account.ts";
+import { availableCredit, fundsOf } from "../../../domain/money/account.ts";
+import { sumSlicesAgainst } from "../../../domain/money/copier-slice.ts";
 import type { AccountId, UserId } from "../../../domain/ids.ts";
 import { money } from "../../../domain/money/money.ts";
 import {
@@ -151,6 +152,8 @@ export function holdQuotas(
         isWithheld,
       );
     }
+    const copying = shortfall === "refuse" && !each.owner.member ? sumSlicesAgainst(before, view.at, {}) : 0;
+    if (copying > 0 && fundsOf(before) - amount < copying) return refuse("credit-at-copier");
     saveQuotaAccount(view, { ...before, reserved: money(before.reserved + amount) });
     holds.push({ account: before.id, amount, counts, ...(each.quota.offered ? { offers: true } : {}) });
   }

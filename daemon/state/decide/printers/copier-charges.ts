@@ -1,7 +1,7 @@
 // Reserves money for the session at a copier, and books the pages that it counted. They are made already, so
 // nothing is refused: what the credit does not cover is owed.
 
-import { addToTally } from "../../../domain/jobs/document.ts";
+import { addToTally, type Tally } from "../../../domain/jobs/document.ts";
 import { type Bill, splitAmongHolds } from "../../../domain/jobs/final-charge.ts";
 import { restIdOf } from "../../../domain/jobs/job-parts.ts";
 import type { Funding, Reservation } from "../../../domain/jobs/reservation.ts";
@@ -17,6 +17,7 @@ import type { Copier, CopierReview } from "../../../domain/printers/copier.ts";
 import { defined } from "../../../domain/defined.ts";
 import { fitGroups } from "../../../domain/people/group-nesting.ts";
 import {
+  type AccountId,
   type CopierName,
   copyReservationId,
   type JobId,
@@ -26,7 +27,7 @@ import {
 } from "../../../domain/ids.ts";
 import { type Money, money, zero } from "../../../domain/money/money.ts";
 import { budgetOwnerOf, type Purse } from "../../../domain/limits/purse.ts";
-import { quotaUseOf } from "../../../domain/limits/quota-usage.ts";
+import { measureOf, type QuotaUse, quotaUseOf } from "../../../domain/limits/quota-usage.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { sumBy, totalAmount } from "../../../domain/sum.ts";
@@ -45,11 +46,18 @@ import { copierSlicesFrom, hasLevel } from "../../feature-levels.ts";
 import { groupsOf } from "../../groups.ts";
 import { keys } from "../../keys.ts";
 import { isBudgetMember } from "../../purse-choice.ts";
-import { describeShare, listShareAccounts, unspentOf } from "../../remaining-quota.ts";
+import {
+  countingAccountOf,
+  quotaLimitsFor,
+  describeShare,
+  listShareAccounts,
+  unspentOf,
+} from "../../remaining-quota.ts";
 import type { View } from "../../transaction-view.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendJobRow, hasJobEnded, toJobOfRow } from "../jobs/job-ending.ts";
 import type { AfterRecall } from "../limits/offered-pages.ts";
+import { saveQuotaAccount } from "../limits/quota-counts.ts";
 import { bookCharge } from "../money/charge.ts";
 import { holdPages, openPurse } from "../money/holds.ts";
 import { rememberActivity } from "../../activities.ts";
@@ -72,13 +80,19 @@ export interface CopyCommands {
       review?: CopierReview;
       /** Set for incoming faxes, which have no user and no price and are not flagged for review. */
       received?: true;
+      /** Further sides, which followed the lock and which the establishment pays. */
+      runOn?: Tally;
     } & CopiedPages &
       AfterRecall;
     answer: CopiesAnswer;
   };
   /** Sets or renews a session's slice of a purse, as far as money is free. An `amount` of 0 ends it. */
   "reserve-copies": {
-    input: Omit<CopierSlice, "box" | "at"> & { purse: Purse };
+    input: Omit<CopierSlice, "box" | "at"> & {
+      purse: Purse;
+      /** What the unbooked pages will take of the capping quotas of the person and of this activity. */
+      capped?: { use: QuotaUse; activity?: string };
+    };
     answer: { reserved: Money };
   };
 }
@@ -124,19 +138,32 @@ const maxCopiedPages = 100_000;
 const maxLatenessMs = 100 * dayMs;
 
 function reserveCopies(
-  { copier, user: id, purse, amount, made, offered }: Command<"reserve-copies">,
+  { copier, user: id, purse, amount, made, offered, capped }: Command<"reserve-copies">,
   view: View,
 ): { reserved: Money } | Refusal {
   const user = view.get(keys.user(id));
   if (!user) return notFound("user", id);
-  if ([amount, made, ...Object.values(offered ?? {})].some((each) => each < 0))
+  if (
+    [amount, made, ...Object.values(offered ?? {}), ...Object.values(capped?.use ?? {})].some(
+      (each) => each < 0,
+    )
+  )
     return badInput("amount", "positive");
   const owner = budgetOwnerOf(purse);
   if (amount > 0 && view.get(keys.copier(copier))?.box !== view.box) return notFound("copier", copier);
   if (amount > 0 && owner && !isBudgetMember(view, user, owner)) return refuse("purse-not-allowed");
+  const place = { copier, user: id, box: view.box, at: view.at };
+  for (const limit of capped ? quotaLimitsFor(view, user, capped.activity) : []) {
+    const quota = countingAccountOf(view, limit);
+    const used = money(
+      amount > 0 && !limit.quota.offered ? (capped?.use[measureOf(limit.unit, quota)] ?? 0) : 0,
+    );
+    if (used > 0 || quota.slices)
+      saveQuotaAccount(view, withSlice(quota, { ...place, amount: used, made: used }, used > 0));
+  }
   const account = openPurse(view, user, purse);
   if (!account) return { reserved: zero };
-  const session = { copier, user: id, box: view.box, at: view.at, ...defined({ offered }) };
+  const session = { ...place, ...defined({ offered }) };
   const shares = listShareAccounts(view, id, purse);
   const accounts = account.limited || shares.length === 0 ? [account, ...shares] : shares;
   const free = accounts.map((each) => Math.max(0, fundsOf(each) - sumSlicesAgainst(each, view.at, session)));
@@ -148,7 +175,8 @@ function reserveCopies(
 
 /** Judges and books counted pages as of the time when they were made. Idempotent per `job`. */
 function bookCopies(command: Command<"book-copies">, view: View): CopiesAnswer | Refusal {
-  const { job, sides, madeAt = view.at } = command;
+  const { job, runOn = [], madeAt = view.at } = command;
+  const sides = [...command.sides, ...runOn];
   const impressions = sumBy(sides, (each) => each.count);
   const areCounts = sides.every((each) => Number.isSafeInteger(each.count) && each.count >= 0);
   if (!areCounts || impressions === 0 || impressions > maxCopiedPages)
@@ -182,22 +210,31 @@ export function findCopyingUser(view: View, { user: id }: { readonly user?: User
 
 type PagesOfPayer = Command<"book-copies"> & { readonly priced: PricedCopies };
 
-/** A budget pays as far as its money and the person's share go. The person pays the rest, as a second part of the job. */
+/**
+ * A budget pays as far as its money and the person's share go. The person pays the rest, and the establishment the
+ * run-on, each as a further part of the job.
+ */
 function splitByPayer(view: View, command: Command<"book-copies">, now: number): readonly PagesOfPayer[] {
+  const { sides, runOn = [] } = command;
   const copier = copierNamed(view, command.copier);
   const user = findCopyingUser(view, command);
-  const priced = priceCopies(view, copier, user, command);
-  const room = user ? computeBudgetRoom(view, user.id, priced.quote.purse, now) : Number.POSITIVE_INFINITY;
-  if (priced.quote.total <= room) return [{ ...command, priced }];
-  const covered = chooseOfferedSides(priced.listSides(), { amount: room }).tally;
-  const beyond = covered.reduce((all, each) => addToTally(all, [each], -each.count), command.sides);
-  return [covered, beyond]
-    .filter((sides) => sides.length > 0)
-    .map((sides, nth) => ({
-      ...command,
-      job: nth === 0 ? command.job : restIdOf(command.job),
-      priced: priceCopies(view, copier, user, { ...command, part: { sides, isOwn: sides === beyond } }),
-    }));
+  const { quote, listSides } = priceCopies(view, copier, user, command);
+  const room = user ? computeBudgetRoom(view, user.id, quote.purse, now) : Number.POSITIVE_INFINITY;
+  const covered = quote.total <= room ? sides : chooseOfferedSides(listSides(), { amount: room }).tally;
+  const beyond = covered.reduce((all, each) => addToTally(all, [each], -each.count), sides);
+  let job = command.job;
+  return (
+    [
+      { sides: covered },
+      { sides: beyond, paidBy: "credit" },
+      { sides: runOn, paidBy: "establishment" },
+    ] as const
+  )
+    .filter((part) => part.sides.some(({ count }) => count > 0))
+    .map((part, nth) => {
+      if (nth > 0) job = restIdOf(job);
+      return { ...command, job, priced: priceCopies(view, copier, user, { ...command, part }) };
+    });
 }
 
 function computeBudgetRoom(view: View, user: UserId, purse: Purse | undefined, now: number): number {
@@ -246,6 +283,7 @@ export function bookJudgedCopies(view: View, command: Command<"book-copies">, ju
   const user = findCopyingUser(view, command);
   if (user && attribution.activity === command.activity) rememberActivity(view, user, command.activity);
   const paid = bookCharge(view, reservation, settlement, { mayOwe: true });
+  for (const { account } of [...holds, ...(reservation.quotas ?? [])]) emptySlice(view, account, command);
   const sender = user ? ({ user: user.id, strength: "proven" } as const) : ({ strength: "none" } as const);
   const queue = command.copier as string as QueueName;
   appendJobRow(view, {
@@ -269,6 +307,16 @@ export function bookJudgedCopies(view: View, command: Command<"book-copies">, ju
     },
   });
   return paid.charged;
+}
+
+/** Takes booked pages out of their session's slice, which a box that was cut off could not end. */
+function emptySlice(view: View, id: AccountId, { copier, user }: Command<"book-copies">): void {
+  const account = view.get(keys.account(id));
+  const slices = account?.slices?.map((slice) => {
+    const { offered: _booked, ...rest } = slice;
+    return slice.copier === copier && slice.user === user ? { ...rest, made: zero } : slice;
+  });
+  if (account && slices) view.put(keys.account(id), { ...account, slices });
 }
 
 function reviewOf(

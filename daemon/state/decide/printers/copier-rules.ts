@@ -11,7 +11,7 @@ import type { User } from "../../../domain/people/user.ts";
 import { displayName } from "../../../domain/printers/printing.ts";
 import type { Refusal } from "../../../domain/refusal.ts";
 import { activityOf } from "../../activities.ts";
-import { hasLevel, ruledCopyPricesFrom } from "../../feature-levels.ts";
+import { copyRunsFrom, hasLevel, ruledCopyPricesFrom } from "../../feature-levels.ts";
 import { groupsOf } from "../../groups.ts";
 import { keys } from "../../keys.ts";
 import { isClosedTo, isPrinterOpen, zoneOfSite } from "../../place-time.ts";
@@ -25,7 +25,7 @@ export interface CopyCheck {
   readonly copier: Copier;
   readonly user: User;
   readonly own: UserPrices;
-  /** The sides copied in one session. */
+  /** The sides of a run or a session. */
   readonly sides: Tally;
   /** When they are copied, in ms since 1970. */
   readonly at: number;
@@ -73,10 +73,14 @@ export const isForCopies = ({ when, action }: Rule): boolean =>
     (condition) => appliesToCopies[condition] || when[condition] === undefined,
   ) && ["refuse", "approve", "black", "activity", "price"].includes(action.do);
 
-/** A copier's pages are booked in runs of any length, so their price cannot depend on their number. */
+/** Older boxes book a run in pieces, so its price cannot depend on its length. */
 const isPriceOfCopies = (view: KeyReader, { when }: Rule): boolean =>
-  hasLevel(view, ruledCopyPricesFrom) &&
-  (when.pagesOver ?? when.colorPagesOver ?? when.costOver) === undefined;
+  hasLevel(
+    view,
+    (when.pagesOver ?? when.colorPagesOver ?? when.costOver) === undefined
+      ? ruledCopyPricesFrom
+      : copyRunsFrom,
+  );
 
 /**
  * Whether a print rule depends on the time, page count, cost or quota left of a single copier session. Those details are

@@ -1,11 +1,11 @@
 // Decides the commands that set up copiers.
-import type { Copier, FoundCounters } from "../../../domain/printers/copier.ts";
+import { type Copier, type FoundCounters, usesRunSettings } from "../../../domain/printers/copier.ts";
 import type { PanelSetup } from "../../../domain/printers/copier-panel.ts";
 import { defined } from "../../../domain/defined.ts";
 import { type CopierName, isName, type UserId } from "../../../domain/ids.ts";
 import { copierMeterName } from "../../../domain/printers/meter-reading.ts";
 import { badInput, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { fullCopierTrialFrom, hasLevel } from "../../feature-levels.ts";
+import { copyRunsFrom, fullCopierTrialFrom, hasLevel } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
@@ -73,6 +73,7 @@ function setCopier(command: Command<"set-copier">, view: View): Copier | Refusal
   if (!isName(name)) return badInput("copier", "name");
   if (usesFullTrial(command.copier) && !hasLevel(view, fullCopierTrialFrom))
     return refuse("upgrade-under-way");
+  if (usesRunSettings(command.copier) && !hasLevel(view, copyRunsFrom)) return refuse("upgrade-under-way");
   const before = view.get(keys.copier(name));
   if (isStale(command, before)) return versionConflict(command, "copier", name);
   const { trial, found, ...previousSettings } = before ?? {};

@@ -18,6 +18,7 @@ import {
   type Copier,
   type CopierFunction,
   copierFunctions,
+  type CopierPrices,
   type CopierService,
   type CopierTerms,
   countedSizes,
@@ -28,10 +29,11 @@ import { type BoxId, type CopierName, type UserId, userAccount } from "../../../
 import type { Offer } from "../../../domain/limits/offer.ts";
 import type { QuotaUnit } from "../../../domain/limits/quota.ts";
 import { outstandingAllowance } from "../../../domain/boxes/offline-allowance.ts";
+import { sumSlicesAgainst } from "../../../domain/money/copier-slice.ts";
 import type { Money } from "../../../domain/money/money.ts";
-import { quoteCopies } from "../../../domain/jobs/price.ts";
+import { quoteCopies, type UserPrices } from "../../../domain/jobs/price.ts";
 import { isUserActive, type User } from "../../../domain/people/user.ts";
-import { isCopierOpenAt } from "../../decide/printers/copier-rules.ts";
+import { type CopyCheck, isCopierOpenAt, judgeCopies } from "../../decide/printers/copier-rules.ts";
 import { computeOfferRoom, listOfferCounters } from "../../offering-quotas.ts";
 import { copyRecallsFrom, hasLevel } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
@@ -61,6 +63,8 @@ export interface CopierQueries {
       purse?: Purse;
       /** Sides that the user has copied in this session, which rules may limit. */
       made?: Tally;
+      /** The sides of the run that is not booked yet, on whose number its price may depend. */
+      run?: Tally;
       /** Boxes that do not answer, and so would not give back what is set aside for them. */
       silentBoxes?: readonly BoxId[] | undefined;
     };
@@ -112,7 +116,7 @@ export function computeCopierTerms(
 function computeTermsOf(
   user: User | undefined,
   state: StateReader,
-  { copier: name, user: id, made = [], silentBoxes = [], ...chosen }: Query<"copier-terms">,
+  { copier: name, user: id, made = [], run = [], silentBoxes = [], ...chosen }: Query<"copier-terms">,
 ): CopierTerms | undefined {
   const copier = state.get(keys.copier(name));
   if (!copier || !user || !isUserActive(user, state.at)) return undefined;
@@ -126,27 +130,24 @@ function computeTermsOf(
       sides: addToTally(made, [{ color, size: "a4" }], nextCopies),
     });
   const [black, colored] = [priceNext(false), priceNext(true)];
-  const unruled = pricesAtMachine(state, user, machineOf(state, copier));
-  const priceOf = (service: CopierService, color: boolean, size: SizeClass = "a4"): Money =>
-    quoteCopies(
-      service,
-      [{ color, size, count: 1 }],
-      service === "copy" ? (color ? colored : black).profile : unruled,
-    ).total;
   const {
     activity,
     quote: { purse = "credit" },
   } = black;
+  const limits = quotaLimitsFor(state, user, activity);
   const leftIn = (unit: QuotaUnit): number | undefined => {
-    const remainders = quotaLimitsFor(state, user, activity).flatMap((each) =>
-      each.unit === unit && !each.quota.offered
-        ? [
-            spendableCredit(
-              toRecalledAccount(state, countingAccountOf(state, each), (box) => silentBoxes.includes(box)),
-            ),
-          ]
-        : [],
-    );
+    const remainders = limits
+      .filter((each) => each.unit === unit && !each.quota.offered)
+      .map((each) =>
+        toRecalledAccount(state, countingAccountOf(state, each), (box) => silentBoxes.includes(box)),
+      )
+      .map((account) =>
+        Math.max(
+          0,
+          spendableCredit(account) -
+            sumSlicesAgainst(account, state.at, defined({ user: id, box: copier.box })),
+        ),
+      );
     return remainders.length === 0 ? undefined : Math.min(...remainders);
   };
   const isAllowed = (each: CopierFunction): boolean =>
@@ -154,22 +155,10 @@ function computeTermsOf(
     (each === "scan" ||
       each === "fax" ||
       (each === "copy" ? black.verdict?.allowed : colored.verdict?.allowsColor) === true);
-  const sizePrices = Object.fromEntries(
-    countedSizes.map((size) => [
-      size,
-      { mono: priceOf("copy", false, size), color: priceOf("copy", true, size) },
-    ]),
-  );
   const session = { box: copier.box, silentBoxes: listBoxesKeepingCredit(state, silentBoxes) };
   const terms: CopierTerms = {
     functions: isCopierOpenAt(state, copier, state.at, user) ? copierFunctions.filter(isAllowed) : [],
-    prices: {
-      copy: priceOf("copy", false),
-      "copy-color": priceOf("copy", true),
-      scan: priceOf("scan", false),
-      fax: priceOf("fax", false),
-    },
-    ...(copier.interface === "counters" ? { sizePrices } : {}),
+    ...priceRun(state, { copier, user, sides: run, activity: chosen.activity }, nextCopies),
     ...toPurseField(purse),
     ...(state.isAlone || describePurse(state, id, purse).usable?.reason === "box-away"
       ? { isCutOff: true }
@@ -177,14 +166,59 @@ function computeTermsOf(
     ...defined({
       refusal: black.verdict?.refusal,
       credit: describePurse(state, id, purse, session).spendable,
+      owed: purse === "credit" ? state.get(keys.account(userAccount(id)))?.owed : undefined,
+      sitePaysRunOn: copier.sitePaysRunOn,
+      countedActivity: activity,
       offer: purse === "credit" ? describeOffer(state, copier, user, activity) : undefined,
       pages: leftIn("pages"),
       colorPages: leftIn("color"),
       amount: leftIn("amount"),
     }),
+    ...(limits.some(({ owner }) => owner.kind !== "user") ? { sharesQuota: true } : {}),
     ...(black.question ? { asksActivity: true } : {}),
   };
   return extendCopierTerms(state, terms, user, activity);
+}
+
+/** Returns the prices of a run as it stands, and the highest that it can have within its next few copies. */
+function priceRun(
+  state: StateReader,
+  run: Omit<CopyCheck, "own" | "at">,
+  nextCopies: number,
+): Pick<CopierTerms, "prices" | "sizePrices" | "nextPrices"> {
+  const own = pricesAtMachine(state, run.user, machineOf(state, run.copier));
+  const judgeWith = (count: number, color: boolean): UserPrices => {
+    const sides = addToTally(run.sides, [{ color, size: "a4" }], count);
+    return judgeCopies(state, { ...run, own, at: state.at, sides }).prices;
+  };
+  const priceOne = (
+    profile: UserPrices,
+    color: boolean,
+    size: SizeClass = "a4",
+    service: CopierService = "copy",
+  ) => quoteCopies(service, [{ color, size, count: 1 }], profile).total;
+  const [scan, fax] = [priceOne(own, false, "a4", "scan"), priceOne(own, false, "a4", "fax")];
+  const listPrices = (black: UserPrices, colored = black): CopierPrices => {
+    const prices = { copy: priceOne(black, false), "copy-color": priceOne(colored, true), scan, fax };
+    if (run.copier.interface !== "counters") return { prices };
+    const bySize = countedSizes.map((size) => [
+      size,
+      { mono: priceOne(black, false, size), color: priceOne(colored, true, size) },
+    ]);
+    return { prices, sizePrices: Object.fromEntries(bySize) };
+  };
+  const black = judgeWith(run.sides.length > 0 ? 0 : 1, false);
+  const colored = run.sides.some(({ color }) => color) ? black : judgeWith(1, true);
+  const factorOf = ({ group }: UserPrices): number => group?.permille ?? 1000;
+  const changes = (["copy", "copy-color"] as const).flatMap((each) => {
+    const [first, last] = [judgeWith(1, each !== "copy"), judgeWith(nextCopies, each !== "copy")];
+    const dearest = factorOf(last) > factorOf(first) ? last : first;
+    return factorOf(dearest) === factorOf(black) ? [] : [[each, listPrices(dearest)]];
+  });
+  return {
+    ...listPrices(black, colored),
+    ...(changes.length > 0 ? { nextPrices: Object.fromEntries(changes) } : {}),
+  };
 }
 
 /** Lists the boxes whose allowances cannot pay for copies: all of them, until bookings recall credit. */

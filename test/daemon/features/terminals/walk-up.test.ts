@@ -248,9 +248,43 @@ test("exactly one copy's price buys one copy", async (t) => {
 
 test("a copier that stopped a sheet late in its trial announces a deposit before the first coin", async (t) => {
   const { shows, press } = await startWalkUp(t, { trial: { ...goodTrial, locked: true, runsOn: 2 } });
-  await shows(/# Photocopy €0\.15 Gives change €0\.15 deposit/);
+  await shows(/# Photocopy €0\.15 Gives change €0\.15 deposit \(€0\.50 for colour\)/);
   await press("#");
-  await shows(/deposit, returned at the end Insert €0\.30/);
+  await shows(/returned at the end Insert €0\.30 For colour, you need €1\.00 more/);
+});
+
+test("where the site pays for the sheets after the lock, a visitor is asked for no deposit", async (t) => {
+  const trial = { ...goodTrial, locked: true, runsOn: 3 } as const;
+  const { shows, press, insert, copy, text, jobs } = await startWalkUp(t, { trial, sitePaysRunOn: true });
+  await insert(10);
+  await shows(/Insert €0\.05/);
+  assert.doesNotMatch(text(), /deposit|For colour/);
+  await insert(5);
+  await shows(ready);
+  copy(3);
+  await shows(/Credit left €0\.00 Insert €0\.15/);
+  await press("*");
+  await shows(/Receipt, ref\. \d+ 1 page €0\.15/);
+  assert.partialDeepStrictEqual(jobs(), [
+    { impressions: 1, charged: 1_500 },
+    { impressions: 2, charged: 0, price: 3_000, purse: "establishment" },
+  ]);
+});
+
+test("a bank card's sale ends with the first copy, and the run is still one job", async (t) => {
+  const { shows, press, copy, reader, until, clock, jobs } = await startWalkUp(t);
+  await shows(/# Photocopy/);
+  await press("#2");
+  await shows(ready);
+  for (let made = 0; made < 5; made++) {
+    copy(1);
+    const next = clock.now() + 3_000;
+    await until("the next sheet", () => clock.now() >= next);
+    assert.deepEqual(reader.acts, ["authorise 75", "take"]);
+  }
+  await press("*");
+  await shows(/Receipt, ref\. \d+ 5 pages €0\.75/);
+  assert.equal(jobs().length, 1);
 });
 
 test("a visitor who only prints gets a voucher for their own coins, and keeps their phone's credit", async (t) => {

@@ -5,6 +5,7 @@ import type { BoxId, CopierName, UserId } from "../../../../daemon/domain/ids.ts
 import { sliceLifetimeMs } from "../../../../daemon/domain/money/copier-slice.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { dayMs } from "../../../../daemon/domain/time-units.ts";
 import { computeSlice } from "../../../../daemon/features/copiers/slice-keeper.ts";
 import type { Command } from "../../../../daemon/state/commands.ts";
 import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
@@ -55,7 +56,7 @@ test("a print cannot take the offered pages on which running copies count", () =
   setQuota(world, person, { pages: 10 }, { offered: { beyond: "credit" } });
   const terms = computeCopierTerms(world.reader, { name: "copier-terms", copier: library, user: amelie });
   assert.ok(terms);
-  reserveCopies(world, 0, 0, computeSlice(amelie, terms, [{ service: "copy", mono: 2, color: 0, at: 0 }]));
+  reserveCopies(world, 0, 0, computeSlice(amelie, terms, [{ service: "copy", mono: 2, color: 0, at: 0 }], 0));
   assert.deepEqual(tryRelease(world, sendJob(world, 4)), refuse("credit-at-copier"));
   assert.ok(!isRefusal(tryRelease(world, sendJob(world, 3))));
 });
@@ -68,11 +69,14 @@ test("before the first copy, only the person can print with the reserved money, 
   assert.equal(creditAt(world, library), 0);
 });
 
-test("the money is free again when the session ends, or when its box stops renewing it", () => {
+test("the money is free again when the session ends; of a silent box, only what is copied stays reserved for a day", () => {
   const [ended, lapsed] = [signIn(1_000), signIn(1_000)];
   reserveCopies(ended, 0);
   lapsed.now += sliceLifetimeMs;
-  for (const world of [ended, lapsed]) assert.ok(!isRefusal(tryRelease(world, sendJob(world, 20))));
+  assert.ok(!isRefusal(tryRelease(ended, sendJob(ended, 20))));
+  assert.deepEqual(tryRelease(lapsed, sendJob(lapsed, 19)), refuse("credit-at-copier", { total: 1_000 }));
+  lapsed.now += dayMs;
+  assert.ok(!isRefusal(tryRelease(lapsed, sendJob(lapsed, 20))));
 });
 
 test("a copier at another box takes over an idle session's money, but not a running one's", () => {

@@ -5,8 +5,10 @@ import { purses } from "../school.ts";
 import { type Action, cutAfterLending, type Scene } from "./action.ts";
 import { nameActivity, print } from "./printing.ts";
 
-/** The time that a copier with a lock takes for a side. Its box reads the counters more often. */
-const sideMs = 600;
+/** The times that copiers with a lock take for a side. */
+const paces = [1_000, 1_000, 2_500, 4_000];
+/** The time that somebody takes to lay the next original on the glass. */
+const pauseMs = 12_000;
 
 interface Visit extends Omit<CopyRequest, "user"> {
   readonly sides: number;
@@ -21,12 +23,15 @@ async function visitCopier({ site, box, person }: Scene, { sides, ...request }: 
   if (activity) session?.copyFor(activity);
   if (purse) session?.payBy(purse);
   await box.request(({ controller }) => controller.idle);
+  const sideMs = site.chance.pick(paces);
+  let isFed = false;
   for (let made = 0; session && life.alive && made < sides; made++) {
-    if (!copier.press({ ...request, user: person.id })) {
+    if (!copier.press({ ...request, user: person.id }, isFed)) {
       site.events.count(made === 0 ? "copier that stayed locked" : "copier that locked during a run");
       break;
     }
-    if (copier.hasLock) await site.clock.sleep(sideMs);
+    isFed = site.chance.is(0.95);
+    if (copier.hasLock) await site.clock.sleep(isFed ? sideMs : pauseMs);
   }
   if (!copier.hasLock) await site.clock.sleep(counterLagMs);
   if (life.alive) session?.end();
@@ -74,7 +79,7 @@ export async function spendTwice(scene: Scene): Promise<void> {
   if (chance.is(0.3)) await cutAfterLending({ ...scene, box: chance.pick(boxes) });
   const visit = { sides: 8, isColor: false };
   const copying = visitCopier({ ...scene, box }, visit);
-  await clock.sleep(2 * sideMs);
+  await clock.sleep(chance.pick(paces) + 200);
   const sides = Math.max(1, Math.floor(terms.credit / terms.prices.copy) - chance.below(10));
   const others = locking.filter((other) => other !== box && chance.is(0.3));
   await Promise.all([

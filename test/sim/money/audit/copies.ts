@@ -10,11 +10,12 @@ import {
   type Observation,
   type Report,
   refusalOf,
+  sum,
 } from "./observations.ts";
 import { type Records, subtractPaper } from "./records.ts";
 
-/** A box judges copies when their run has ended. This leaves time for a restart, and for requests that are lost. */
-const maxJudgingMs = 45_000;
+/** A box judges copies when their run has ended. This leaves time for its last pause, for a restart, and for requests that are lost. */
+const maxJudgingMs = 75_000;
 
 export class CopyCheck implements Check {
   /** The sides that no job has yet, oldest first. */
@@ -55,18 +56,26 @@ export class CopyCheck implements Check {
       this.#report("paper", `copies of ${user} at ${box} are not booked`);
   }
 
-  #claim(box: string, { job, user, sides, madeAt = this.#records.now() }: Command<"book-copies">): void {
+  #claim(box: string, command: Command<"book-copies">): void {
+    const { job, user, runOn = [], madeAt = this.#records.now() } = command;
+    const sides = [...command.sides, ...runOn];
     const candidates = this.#unclaimed
       .filter(
         (side) => side.box === box && side.at <= madeAt && (side.user === user || (!user && side.isInDoubt)),
       )
       .toSorted((a, b) => Number(b.user === user) - Number(a.user === user));
-    const claimed = sides.flatMap(({ color, count }) =>
-      candidates.filter(({ isColor }) => isColor === color).slice(0, count),
+    const claimed = [false, true].flatMap((color) =>
+      candidates
+        .filter(({ isColor }) => isColor === color)
+        .slice(0, sum(sides.map((each) => (each.color === color ? each.count : 0)))),
     );
     const [first] = claimed;
     if (!first) return this.#report("paper", `${job} books copies that ${user ?? "nobody"} did not make`);
     this.#unclaimed = this.#unclaimed.filter((side) => !claimed.includes(side));
+    const runOnSides = sum(runOn.map(({ count }) => count));
+    if (runOnSides > (first.sitePaysRunOn ? 2 : 0))
+      this.#report("payers", `${job} has the site pay for ${runOnSides} sides`);
+    this.#records.runOns.set(job, runOnSides);
     const { copies, output, paper, windows, choices } = this.#records;
     const colorSides = claimed.filter(({ isColor }) => isColor).length;
     const made = {
@@ -88,7 +97,7 @@ export class CopyCheck implements Check {
     });
   }
 
-  /** What a budget cannot pay is a second part of the job, which takes its share of the paper. */
+  /** What a budget cannot pay, or the site pays, is a further part of the job, which takes its share of the paper. */
   #addPart({ job, impressions, impressionsColor }: JobRow, isCutOff: boolean): void {
     const { copies, paper, windows, now } = this.#records;
     const first = firstPartOf(job);

@@ -57,6 +57,8 @@ export interface CopiedSide extends Pick<Answer, "box" | "knownAt" | "isQuiet"> 
   readonly choice?: Choice;
   /** The counters cannot tell this person's sides from somebody else's. */
   readonly isInDoubt?: boolean;
+  /** The site pays for up to two sides that this copier makes beyond a purse. */
+  readonly sitePaysRunOn: boolean;
 }
 
 /** The whole document of a print room order, and its quote. */

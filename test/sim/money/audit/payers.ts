@@ -143,6 +143,8 @@ export class PayerCheck implements Check {
     const { job = "", purse = "credit" } = row;
     const { start = 0, end = now() } = windows.get(job) ?? {};
     const moments = [start - 1, ...changeTimes.filter((at) => at >= start && at <= end)];
+    const isRunOn = row.kind === "job" && row.impressions === this.#records.runOns.get(firstPartOf(job));
+    if (isRunOn && purse === "establishment") return;
     const allowed = new Set(moments.flatMap((at) => this.#listAllowed(row, at)));
     if (!allowed.has(purse))
       this.#report(

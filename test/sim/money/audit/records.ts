@@ -120,6 +120,8 @@ export class Records implements Check {
   readonly paper = new Map<string, Paper>();
   readonly windows = new Map<string, CheckWindow>();
   readonly copies = new Set<string>();
+  /** How many sides of each run of copies the site pays, because they followed the lock. */
+  readonly runOns = new Map<string, number>();
   readonly choices = new Map<string, Choice>();
   readonly owners = new Map<string, UserId>();
   readonly endings = new Map<string, JobRow>();

@@ -1,0 +1,279 @@
+// Tests copies at the pace of a real copier, with the real controller and decisions. A black copy costs 0.15, and a
+// colour copy 0.50.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Accounting } from "../../../../daemon/accounting.ts";
+import { type PriceName, userAccount } from "../../../../daemon/domain/ids.ts";
+import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import {
+  type Copier,
+  type CopierSessionTotals,
+  controlOf,
+} from "../../../../daemon/domain/printers/copier.ts";
+import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
+import { mergeTrialPart } from "../../../../daemon/features/copiers/copier-calibration.ts";
+import { CopierPoint } from "../../../../daemon/features/copiers/copier-controller.ts";
+import type { CopierRecord } from "../../../../daemon/features/copiers/copier-state-file.ts";
+import { runPauseMs } from "../../../../daemon/features/copiers/page-booking.ts";
+import { createLog } from "../../../../daemon/runtime/log.ts";
+import { systemRandom } from "../../../../daemon/runtime/random.ts";
+import { featureLevelOf } from "../../../../daemon/state/feature-levels.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import type { Query } from "../../../../daemon/state/queries.ts";
+import { computeCopierTerms } from "../../../../daemon/state/queries/printers/copiers.ts";
+import { ManualClock } from "../../../fakes/clock.ts";
+import { PacedCopier } from "../../../fakes/paced-copier.ts";
+import { partial } from "../../../fakes/partial.ts";
+import { person, sendJob, setQuota, tryRelease } from "../../state/limits/counted-jobs.ts";
+import { addCopier } from "../../state/printers/copier-fixtures.ts";
+import { amelie, byBox, createSchool, operator } from "../../state/school.ts";
+
+const counted = { at: 0, made: 3, counted: 3 } as const;
+/** Two sheets followed the lock in its trial, which adds one as a margin. */
+const pulses = { interface: "coin-box", trial: { ...counted, locked: true, runsOn: 3 } } as const;
+const ways: Readonly<Record<string, Partial<Copier>>> = {
+  pulses,
+  counters: { interface: "counters", trial: counted },
+  "a panel": { interface: "counters", trial: counted, panel: partial({ trial: partial({ locked: true }) }) },
+};
+
+async function startSchool(credit: number, { panel, ...settings }: Partial<Copier> = pulses) {
+  const world = createSchool(money(credit));
+  const prices = { mono: money(1_500), color: money(5_000) };
+  world.must({ name: "set-price", by: operator, profile: { name: "default" as PriceName, copier: prices } });
+  const stored = world.must({ ...addCopier(), copier: { ...addCopier().copier, ...settings } });
+  const clock = new ManualClock(world.now);
+  const pass = async (ms: number): Promise<void> => {
+    for (let left = ms; left > 0; left -= 250) {
+      world.now += 250;
+      clock.advance(250);
+      await new Promise(setImmediate);
+    }
+  };
+  const machine = new PacedCopier(stored.interface === "coin-box", pass);
+  let disk: CopierRecord = { visits: [], unbooked: [] };
+  /** Starts the box. After `kill`, it gets no answer from the copier or the state, and writes nothing. */
+  const startBox = () => {
+    let isDead = false;
+    const unlessDead = <T>(act: () => T | Promise<T>): Promise<T> =>
+      isDead ? new Promise(() => undefined) : Promise.resolve(act());
+    const { read, open } = machine.meter;
+    const query = (asked: Query<"level"> | Query<"copier-terms">) =>
+      asked.name === "level"
+        ? featureLevelOf(world.reader.get(keys.meta))
+        : computeCopierTerms(world.reader, asked);
+    const point = new CopierPoint({
+      copier: panel ? { ...stored, panel } : stored,
+      meter: {
+        ...machine.meter,
+        read: (signal) => unlessDead(() => read(signal)),
+        ...(open ? { open: (functions, signal) => unlessDead(() => open(functions, signal)) } : {}),
+      },
+      file: {
+        get record() {
+          return disk;
+        },
+        change: (change) => unlessDead(() => void (disk = change(disk))),
+      },
+      accounting: {
+        query: query as Accounting["query"],
+        execute: (command) => unlessDead(() => world.execute(command)),
+      },
+      clock,
+      random: systemRandom,
+      log: createLog({ level: "error" }),
+      by: byBox,
+      titleOf: () => "Copies",
+      nextNumber: async () => 1,
+      isPrinting: () => false,
+    });
+    return { point, kill: () => void (isDead = true) };
+  };
+  let box = startBox();
+  await pass(1_000);
+  let shown: CopierSessionTotals | undefined;
+  return {
+    world,
+    machine,
+    pass,
+    shown: () => shown,
+    setRule: (rule: Omit<Rule, "id">) =>
+      world.must({ name: "set-rules", by: operator, zone: "UTC", rules: [{ id: "r", ...rule }] }),
+    async signIn() {
+      const session = box.point.visit({ user: amelie, copied: (totals) => void (shown = totals) });
+      await pass(1_000);
+      return session;
+    },
+    kill: () => box.kill(),
+    restart: () => void (box = startBox()),
+    /** Waits until all is booked, and returns each job's sides, charge, and who paid if not Amélie. */
+    async booked() {
+      await pass(runPauseMs + 6_000);
+      assert.deepEqual([disk.unbooked, world.breaches()], [[], []]);
+      return world.rows.flatMap((row) =>
+        row.kind === "job" ? [[row.impressions, row.charged, ...[row.purse ?? row.review ?? []].flat()]] : [],
+      );
+    },
+    balance: () => world.reader.get(keys.account(userAccount(amelie)))?.balance,
+  };
+}
+
+for (const [way, copier] of Object.entries(ways))
+  for (const paceMs of [1_000, 4_000])
+    test(`counted by ${way}, a side every ${paceMs} ms with pauses is one job at the price of its length`, async () => {
+      const { machine, signIn, pass, booked, setRule, shown } = await startSchool(50_000, copier);
+      setRule({ when: { pagesOver: 10 }, action: { do: "price", permille: 500 } });
+      const session = await signIn();
+      for (const amount of [7_500, 15_000, 11_250]) {
+        await machine.start({ sides: 5, paceMs });
+        await pass(20_000);
+        assert.equal(shown()?.amount, amount);
+      }
+      session.end();
+      assert.deepEqual(await booked(), [[15, 11_250]]);
+    });
+
+test("a run is booked within seconds of the sign-out, and the next session is another job", async () => {
+  const { world, machine, signIn, pass, booked } = await startSchool(50_000);
+  const first = await signIn();
+  await machine.start({ sides: 3, paceMs: 2_000 });
+  first.end();
+  await signIn();
+  await pass(5_000);
+  assert.equal(world.rows.filter(({ kind }) => kind === "job").length, 1);
+  await machine.start({ sides: 2, paceMs: 2_000 });
+  assert.deepEqual(await booked(), [
+    [3, 4_500],
+    [2, 3_000],
+  ]);
+});
+
+test("slow sheets that follow a sign-out belong to its run", async () => {
+  const { machine, signIn, booked } = await startSchool(50_000);
+  const session = await signIn();
+  const after = (made: number) => made === 3 && session.end();
+  assert.equal(await machine.start({ sides: 20, paceMs: 4_000, runsOn: 2, after }), 5);
+  assert.deepEqual(await booked(), [[5, 7_500]]);
+});
+
+for (const way of ["pulses", "a panel"])
+  test(`counted by ${way}, a run during which the box crashes is one job`, async () => {
+    const { machine, signIn, booked, kill, restart } = await startSchool(50_000, ways[way]);
+    await signIn();
+    const after = (made: number) => (made === 4 ? kill() : made === 7 && restart());
+    const made = await machine.start({ sides: 12, paceMs: 4_000, runsOn: 2, after });
+    assert.deepEqual(await booked(), [[way === "pulses" ? 9 : 12, made * 1_500]]);
+  });
+
+test("the copies of a box that stays off cannot be spent elsewhere, and are charged when it is back", async () => {
+  const { world, machine, signIn, pass, booked, kill, restart, balance } = await startSchool(20_000);
+  await signIn();
+  await machine.start({ sides: 8, paceMs: 1_000 });
+  kill();
+  await pass(5 * 60_000);
+  assert.deepEqual(tryRelease(world, sendJob(world, 17)), refuse("credit-at-copier", { total: 12_000 }));
+  restart();
+  assert.deepEqual([await booked(), balance()], [[[8, 12_000]], 8_000]);
+  assert.ok(!isRefusal(tryRelease(world, sendJob(world, 16))));
+});
+
+test("a print cannot take the pages of a quota that a run has already used", async () => {
+  const { world, machine, signIn, pass } = await startSchool(50_000);
+  setQuota(world, person, { pages: 20 });
+  await signIn();
+  await machine.start({ sides: 12, paceMs: 1_000 });
+  assert.deepEqual(tryRelease(world, sendJob(world, 9)), refuse("credit-at-copier"));
+  await pass(runPauseMs + 1_000);
+  assert.ok(!isRefusal(tryRelease(world, sendJob(world, 8))));
+});
+
+test("in a pause, a person can print with all that they have not copied", async () => {
+  const { world, machine, signIn, pass } = await startSchool(20_000);
+  await signIn();
+  await machine.start({ sides: 2, paceMs: 1_000 });
+  await pass(6_000);
+  assert.ok(!isRefusal(tryRelease(world, sendJob(world, 34))));
+});
+
+test("a surcharge on long runs locks the copier before the run costs more than the credit", async () => {
+  const { machine, signIn, booked, setRule } = await startSchool(25_000);
+  setRule({ when: { pagesOver: 10 }, action: { do: "price", permille: 2_000 } });
+  await signIn();
+  await machine.start({ sides: 30, paceMs: 1_000, runsOn: 2 });
+  assert.deepEqual(await booked(), [[9, 13_500]]);
+});
+
+test("a discount that the credit cannot reach does not keep the copier open", async () => {
+  const { machine, signIn, booked, setRule } = await startSchool(12_000);
+  setRule({ when: { pagesOver: 8 }, action: { do: "price", permille: 100 } });
+  await signIn();
+  await machine.start({ sides: 30, paceMs: 1_000, runsOn: 2 });
+  assert.deepEqual(await booked(), [[7, 10_500]]);
+});
+
+test("copies from before the end of a cheap hour keep its price", async () => {
+  const { machine, signIn, pass, booked, setRule } = await startSchool(50_000);
+  setRule({ when: { hours: { from: "07:00", to: "08:01" } }, action: { do: "price", permille: 500 } });
+  await pass(45_000);
+  await signIn();
+  await machine.start({ sides: 6, paceMs: 4_000 });
+  assert.deepEqual(await booked(), [
+    [4, 3_000],
+    [2, 3_000],
+  ]);
+});
+
+test("the terminal is told the whole amount that is missing, for black and for colour", async () => {
+  const { signIn, shown } = await startSchool(1_500);
+  await signIn();
+  assert.partialDeepStrictEqual(shown(), { obstacle: "credit", missing: 4_500, missingForColor: 18_500 });
+});
+
+for (const [counter, price] of [
+  ["copy", 1_500],
+  ["copy-color", 5_000],
+] as const)
+  test(`where the site pays for the run-on, the price of one ${counter} is all that a person pays`, async () => {
+    const { world, machine, signIn, booked, balance } = await startSchool(price, {
+      ...pulses,
+      sitePaysRunOn: true,
+    });
+    await signIn();
+    assert.equal(await machine.start({ sides: 10, paceMs: 4_000, runsOn: 2, function: counter }), 3);
+    assert.deepEqual(
+      [await booked(), balance()],
+      [
+        [
+          [1, price],
+          [2, 0, "establishment"],
+        ],
+        0,
+      ],
+    );
+    assert.partialDeepStrictEqual(world.rows.at(-1), { price: 2 * price, number: 1 });
+  });
+
+test("the site pays for no more sheets than the trial allows, and for none that the credit covers", async () => {
+  const { machine, signIn, booked, balance } = await startSchool(3_000, { ...pulses, sitePaysRunOn: true });
+  await signIn();
+  assert.equal(await machine.start({ sides: 10, paceMs: 1_000, runsOn: 5 }), 7);
+  assert.deepEqual(
+    [await booked(), balance()],
+    [
+      [
+        [4, 6_000],
+        [3, 0, "establishment"],
+      ],
+      -3_000,
+    ],
+  );
+});
+
+test("a copier whose colour copies do not stop is not called locked", () => {
+  const inColor = { at: 0, made: 10, alsoMoved: ["copy-color"] } as const;
+  const failed = mergeTrialPart(pulses.trial, "stopped", { ...inColor, counted: 10 });
+  assert.equal(controlOf({ ...pulses, trial: failed }), "counted");
+  const passed = mergeTrialPart(failed, "stopped", { ...inColor, counted: 4, locked: true, runsOn: 4 });
+  assert.deepEqual([controlOf({ ...pulses, trial: passed }), passed.runsOn], ["locked", 4]);
+});
