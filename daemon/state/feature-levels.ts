@@ -229,6 +229,9 @@ export const memoryProblemFrom = 4;
 /** A converted document prints from the PDF that was priced. An older box would hand over the original. */
 export const keptPdfsFrom = 5;
 
+/** A document that is too large keeps the limit that it exceeds. An older box would not retry a slow one. */
+export const documentLimitsFrom = 5;
+
 /** A scan can end as mailed without an answer. An older box has no sentence for it. */
 export const unconfirmedScanMailsFrom = 4;
 
@@ -333,6 +336,9 @@ export const reflowFrom = 5;
 
 /** Changes of size are part of what a release agrees to. An older box has no words for them. */
 export const sizeChangesFrom = 4;
+
+/** Slides and pictures are fitted without a question. An older box would refuse a release that was not asked. */
+export const fittedSlidesFrom = 5;
 
 /** The cost report can be mailed. An older box could not build it. */
 export const costMailsFrom = 3;

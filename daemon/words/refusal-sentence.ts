@@ -1,7 +1,7 @@
 // Writes the sentence of a refusal, with its facts in the reader's language.
 import { money, type Money } from "../domain/money/money.ts";
 import type { Refusal } from "../domain/refusal.ts";
-import { formatDate, formatMoney, formatTime } from "./format.ts";
+import { formatBytes, formatCount, formatDate, formatMoney, formatTime } from "./format.ts";
 import { reasonSentence } from "./reasons.ts";
 import { joinConditions } from "./rule-conditions.ts";
 import { effectText } from "./rule-effect.ts";
@@ -109,6 +109,9 @@ function formatFact(
   zone: string | undefined,
 ): PlaceholderValue {
   if (typeof fact === "number" && moneyFacts.has(name)) return formatMoney(language, asMoney(fact), currency);
+  if (typeof fact === "number" && (name === "limit" || name === "unpacked"))
+    return formatBytes(language, fact);
+  if (typeof fact === "number" && name === "maxPages") return formatCount(language, fact);
   if (typeof fact === "number" && name === "until") return formatTime(language, fact, zone);
   if (typeof fact === "number" && name === "day") return formatDate(language, fact, zone);
   if (name === "renews" && /^\d+-\d+-\d+$/.test(String(fact))) return formatIsoDay(language, String(fact));

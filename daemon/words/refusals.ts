@@ -191,7 +191,18 @@ export const refusals: Readonly<Record<RefusalCode, RefusalEntry>> = defineRefus
   },
   "document-portfolio": unprintable,
   "document-protected": unprintable,
-  "document-too-large": { ipp: "client-error-request-entity-too-large", http: 413 },
+  "document-too-large": {
+    ipp: "client-error-request-entity-too-large",
+    http: 413,
+    more: {
+      file: ["limit"],
+      unpacked: ["unpacked"],
+      pages: ["maxPages"],
+      picture: ["megapixels"],
+      page: ["squareMetres"],
+      slow: ["seconds"],
+    },
+  },
   "document-out-of-memory": unprintable,
   "document-unreadable": unprintable,
   // The document is on a box that is not responding, so the client may retry.

@@ -89,6 +89,8 @@ export interface JobDocument extends FileDigest {
   readonly facts?: PackedFacts;
   /** Why inspection failed, if it did. The job then stays held. */
   readonly problem?: RefusalCode;
+  /** The limit that a document exceeds, as its refusal names it. */
+  readonly exceeds?: NonNullable<Refusal["with"]>;
   /**
    * Set if the same document was sent just before (`daemon/domain/jobs/duplicate-job.ts`). The job then prints
    * only if it is selected explicitly.
@@ -295,5 +297,7 @@ export const isHeld = (job: Job): boolean => job.state === "pending-held" && job
 
 /** Whether inspection gave up on the document, so that a retry on a less busy box might succeed. */
 export const mayRetryInspection = ({ document }: Job): boolean =>
-  (document?.problem === "document-unreadable" || document?.problem === "document-out-of-memory") &&
-  !document.facts;
+  document?.facts === undefined &&
+  (document?.problem === "document-unreadable" ||
+    document?.problem === "document-out-of-memory" ||
+    document?.exceeds?.["seconds"] !== undefined);

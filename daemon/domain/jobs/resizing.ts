@@ -23,6 +23,8 @@ interface PlannedPrint {
   readonly facts: PackedFacts;
   readonly format: DocumentFormat;
   readonly capabilities: Capabilities | undefined;
+  /** Set once every box of the cluster fits slides and pictures without asking. */
+  readonly fitsSlides?: boolean;
 }
 
 /** Returns the fields of a quote that tell of changed sizes. There are none if every page gets its own paper. */
@@ -34,13 +36,17 @@ export function describeResizing(
   const { media = "", ...onOwnPaper } = ticket;
   const sheet = sizeOfMedia(media);
   if (!sheet) return {};
-  const pages = listPageSizes(facts, ticket).filter((page) => !page || !isSameSize(page, sheet));
+  const pages = listPageSizes(facts, ticket).filter(
+    (page) => !(page && isSameSize(page, sheet)) && !(isFreelyFitted(print, page, sheet) && !isPaper(page)),
+  );
   if (pages.length === 0) return {};
   const named = sizeOfMedia(requested.media ?? "");
   const isChosen = named !== undefined && isSameSize(named, sheet);
   const isDearer =
     quoteDocument(facts, ticket, prices).total > quoteDocument(facts, onOwnPaper, prices).total;
-  const asks = !isChosen && (isDearer || !pages.every((page) => page && isExpected(print, page, sheet)));
+  const isObvious = (page: PaperSize | undefined): boolean =>
+    isFreelyFitted(print, page, sheet) || (page !== undefined && isExpected(print, page, sheet));
+  const asks = !isChosen && (isDearer || !pages.every(isObvious));
   const resized = mergeOddSizes(pages).map((page) => ({
     ...findOutcome(print, page, sheet),
     from: page ? nameSize(page) : "",
@@ -55,6 +61,27 @@ const maxNamedOddSizes = 3;
 function mergeOddSizes(pages: readonly (PaperSize | undefined)[]): readonly (PaperSize | undefined)[] {
   const named = pages.filter((page) => page && paperSizes[sizeClass(...page)]);
   return pages.length - named.length > maxNamedOddSizes ? [...named, undefined] : pages;
+}
+
+const isPaper = (page: PaperSize | undefined): boolean =>
+  page !== undefined && sizeClass(...page) !== "other";
+
+const slidesAndPictures = /presentation$|^image\/(?!urf|pwg-raster)/;
+/** The proportions of screens, by which slides are known in a PDF or in the older Office format. */
+const screenShapes = [4 / 3, 16 / 10, 16 / 9];
+/** Widths in points. The largest slides are 381 mm high, and A2 is 420 mm wide; Legal is the widest everyday paper. */
+const maxSlideWidth = 1_130;
+const maxSheetWidth = 640;
+
+/** Slides and pictures have no paper size to keep, unless they are as large as a poster or go on large paper. */
+function isFreelyFitted(print: PlannedPrint, page: PaperSize | undefined, sheet: PaperSize): boolean {
+  if (!print.fitsSlides || Math.min(...sheet) > maxSheetWidth) return false;
+  if (page && Math.min(...page) > maxSlideWidth) return false;
+  const shape = page && !isPaper(page) && print.facts.across ? Math.max(...page) / Math.min(...page) : 0;
+  return (
+    (slidesAndPictures.test(print.format) || screenShapes.some((each) => Math.abs(shape - each) < 0.015)) &&
+    findOutcome(print, page, sheet).outcome !== "cropped"
+  );
 }
 
 const isOfficePaper = (size: PaperSize): boolean => ["a4", "letter"].includes(sizeClass(...size));

@@ -50,7 +50,11 @@ export function buildJobView(
   const quote =
     held && job.document?.facts ? context.accounting.query({ name: "quote", job: job.id, ...at }) : undefined;
   const away = context.unreachableBox(held ? job : locateAtSettler(context, job));
-  const refusal = job.document?.problem ? refuse(job.document.problem) : isRefusal(quote) ? quote : undefined;
+  const refusal = job.document?.problem
+    ? refuse(job.document.problem, job.document.exceeds)
+    : isRefusal(quote)
+      ? quote
+      : undefined;
   return {
     ...buildCommonJobFields(context, job),
     held,

@@ -368,7 +368,8 @@ export class ScanStore {
    */
   async refuses(totalBytes: number, addedBytes: number): Promise<Refusal | undefined> {
     const { directory, limits } = this.#parts;
-    if (totalBytes > limits.documentBytes) return refuse("document-too-large", { bytes: totalBytes });
+    if (totalBytes > limits.documentBytes)
+      return refuse("document-too-large", { limit: limits.documentBytes });
     if (this.storedBytes + this.#arriving + addedBytes > limits.totalBytes) return refuse("spool-full");
     const { bavail, bsize } = await statfs(directory);
     return bavail * bsize - addedBytes < limits.keepFreeBytes ? refuse("spool-full") : undefined;

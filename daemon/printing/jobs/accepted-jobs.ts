@@ -14,7 +14,7 @@ import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import { type BoundedQueue, createBoundedQueue } from "../../runtime/bounded-queue.ts";
 import { isFault } from "../../runtime/faults.ts";
 import type { Log } from "../../runtime/log.ts";
-import { keptPdfsFrom, questionsFrom } from "../../state/feature-levels.ts";
+import { documentLimitsFrom, keptPdfsFrom, questionsFrom } from "../../state/feature-levels.ts";
 import { type HeaderAccount, HeaderAccountReader } from "../documents/driver-files/header-account.ts";
 import { type HeldDocument, streamHeldDocument } from "../documents/inspect/held-document.ts";
 import type { Inspection } from "../documents/inspect/inspector-pool.ts";
@@ -278,7 +278,8 @@ export class Arrivals {
     // the earlier documents are recorded.
     if (arrived.partOf !== undefined) await this.#processingOrder.waitForEarlier(arrived);
     await this.#batches.wait();
-    const described = { ...document, ...(isRefusal(found) ? { problem: found.refused } : found) };
+    const { problem: _earlier, exceeds: _exceeded, ...file } = document;
+    const described = { ...file, ...(isRefusal(found) ? this.#toProblem(found) : found) };
     return this.#withRetry(() =>
       this.#deps.accounting.execute({
         name: "describe-document",
@@ -288,6 +289,12 @@ export class Arrivals {
         by: this.#actor,
       }),
     );
+  }
+
+  #toProblem({ refused: problem, with: exceeds }: Refusal): Pick<JobDocument, "problem" | "exceeds"> {
+    if (problem !== "document-too-large" || !exceeds) return { problem };
+    if (this.#deps.accounting.query({ name: "level" }) >= documentLimitsFrom) return { problem, exceeds };
+    return { problem: exceeds["seconds"] ? "document-unreadable" : problem };
   }
 
   /** A printer's code that no account has is the printer's business, and is stored nowhere. */

@@ -32,5 +32,17 @@ export const documents = {
     "This document is protected. Print it from its own app, or ask for an unprotected copy.",
   "refused.document-out-of-memory": "The box ran out of memory for this document. Send a smaller file.",
   "refused.document-too-large": "This document is too large. Make it smaller, or send it in several parts.",
+  "refused.document-too-large.file":
+    "This document is too large: the limit is {limit}. Send it in several parts.",
+  "refused.document-too-large.unpacked":
+    "This document is too large once unpacked: the limit is {unpacked}. Send it in parts.",
+  "refused.document-too-large.pages":
+    "This document is too long: the limit is {maxPages} pages. Send it in several parts.",
+  "refused.document-too-large.picture":
+    "This picture is too large: the limit is {megapixels} megapixels. Lower its resolution.",
+  "refused.document-too-large.page":
+    "A page is too large: the limit is {squareMetres} m². Choose a smaller page size.",
+  "refused.document-too-large.slow":
+    "This document is too large to prepare in {seconds} seconds. Send it in several parts.",
   "refused.document-unreadable": "This document can't be read. Send it as a PDF.",
 } as const;

@@ -40,5 +40,17 @@ export const documents: Translation<typeof english> = {
   "refused.document-out-of-memory":
     "Le boîtier a manqué de mémoire pour ce document. Envoyez un fichier plus léger.",
   "refused.document-too-large": "Ce document est trop gros. Réduisez-le, ou envoyez-le en plusieurs parties.",
+  "refused.document-too-large.file":
+    "Ce document est trop gros : {limit} au plus. Envoyez-le en plusieurs parties.",
+  "refused.document-too-large.unpacked":
+    "Ce document est trop gros une fois décompressé : {unpacked} au plus. Envoyez-le en plusieurs parties.",
+  "refused.document-too-large.pages":
+    "Ce document est trop long : {maxPages} pages au plus. Envoyez-le en plusieurs parties.",
+  "refused.document-too-large.picture":
+    "Cette image est trop grande : {megapixels} mégapixels au plus. Baissez sa résolution.",
+  "refused.document-too-large.page":
+    "Une page est trop grande : {squareMetres} m² au plus. Choisissez un format plus petit.",
+  "refused.document-too-large.slow":
+    "Ce document est trop gros pour être préparé en {seconds} secondes. Envoyez-le en plusieurs parties.",
   "refused.document-unreadable": "Ce document est illisible. Envoyez-le en PDF.",
 };

@@ -28,7 +28,8 @@ export const createBitmapConverter =
   (decoder: "bmp" | "gif" | "webp"): Converter =>
   async (document, program, sandbox, limits) => {
     const size = readPictureSize(Buffer.from(document.slice(0, headerBytes)));
-    if (size && size.width * size.height > maxPagePixels) return refuse("document-too-large", { page: 1 });
+    if (size && size.width * size.height > maxPagePixels)
+      return refuse("document-too-large", { megapixels: maxPagePixels / 1e6 });
     const frame = decoder === "webp" ? extractFirstFrame(document) : undefined;
     const args = ["convert", ...programLimits, `${decoder}:/proc/self/fd/3[0]`, ...outputArguments];
     const png = await runConverter(sandbox, program, args, frame ?? document, {

@@ -1,5 +1,6 @@
 // Runs an external converter program in a second sandbox, nested inside the inspector's own.
 import { once } from "node:events";
+import { constants } from "node:os";
 import type { Readable } from "node:stream";
 import { isRefusal, type Refusal, type RefusalCode, refuse } from "../../../domain/refusal.ts";
 import { killGroup, type Sandbox, startConfined, wasKilledForMemory } from "../../../runtime/sandbox.ts";
@@ -15,14 +16,26 @@ export interface ConverterLimits {
   readonly onStderr?: (stderrTail: string) => void;
 }
 
-const maxStderrChars = 4_096;
+/** LibreOffice says why it crashed before it lists its whole stack. */
+const maxStderrChars = 64 * 1024;
 
 /** Enough for Ghostscript on a page with many images, and for the other converters. */
 const defaultAddressBytes = 768 * 1024 * 1024;
 
 const maxOpenFiles = 256;
 
+/** A shell reports a signal as this exit code plus the signal's number. */
 const firstSignalCode = 128;
+
+/** Programs end with the same exit code whatever went wrong, so only their words tell. */
+const complaints = {
+  time: new RegExp(`Fatal exception: Signal ${constants.signals.SIGXCPU}\\b`),
+  memory:
+    /VMerror|bad_alloc|(?:failed to|cannot) allocate|allocation (?:failed|error)|(?:out of|insufficient) memory/i,
+  space: /No space left|File too large|Error: \/ioerror|Write error/i,
+  damage:
+    /Error: \/(?!limitcheck)\w+ in |Corrupt image|Improper image header|Unexpected end|No data returned|Invalid input/i,
+};
 
 /**
  * Runs the program with the document on file descriptor 3. On success returns its stdout, which the caller
@@ -38,7 +51,7 @@ export async function runConverter(
 ): Promise<HeldDocument | Refusal> {
   const child = startConfined(sandbox, program, args, {
     limits: { addressBytes, openFiles: maxOpenFiles, cpuSeconds, fileBytes: maxBytes },
-    stdio: ["ignore", "pipe", onStderr ? "pipe" : "ignore", document.file()],
+    stdio: ["ignore", "pipe", "pipe", document.file()],
     nested: true,
     isBackground,
   });
@@ -46,21 +59,25 @@ export async function runConverter(
   child.stderr
     ?.setEncoding("latin1")
     .on("data", (text: string) => (stderrTail = `${stderrTail}${text}`.slice(-maxStderrChars)));
-  const ended = once(child, onStderr ? "close" : "exit").catch(() => [undefined]);
+  const ended = once(child, "close").catch(() => [undefined]);
   const output = await holdDocument(child.stdout as Readable, { maxBytes, directory: tmpfsDirectory });
   if (isRefusal(output)) {
     killGroup(child);
     return output;
   }
-  const [code] = await ended;
+  const [code, signal] = await ended;
   if (code === 0) onStderr?.(stderrTail);
   if (code === 0) return output;
   output.close();
   if (wasKilledForMemory(child)) return refuse("document-out-of-memory");
-  // An ordinary exit code means the document is damaged. A limit or a crash kills the program with a signal,
-  // which a shell reports as a code of 128 or more.
+  const endedBy = (name: NodeJS.Signals): boolean =>
+    signal === name || code === firstSignalCode + constants.signals[name];
+  if (endedBy("SIGXCPU") || complaints.time.test(stderrTail))
+    return refuse("document-too-large", { seconds: cpuSeconds });
+  if (endedBy("SIGXFSZ") || complaints.space.test(stderrTail))
+    return refuse("document-too-large", { unpacked: maxBytes });
+  if (complaints.memory.test(stderrTail)) return refuse("document-too-large", { unpacked: addressBytes });
   return refuse(
-    codes[code] ??
-      (typeof code === "number" && code < firstSignalCode ? "document-damaged" : "document-unreadable"),
+    codes[code] ?? (complaints.damage.test(stderrTail) ? "document-damaged" : "document-unreadable"),
   );
 }

@@ -1,5 +1,5 @@
-// Finds out why LibreOffice cannot open an office document: the document has a password, or is damaged.
-// LibreOffice itself reports both cases in the same way.
+// Finds out why LibreOffice cannot open an office document: it has a password, or is cut short. LibreOffice
+// itself reports these cases in the same way as a lack of memory.
 import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import type { RefusalCode } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
@@ -45,14 +45,19 @@ export function diagnoseOfficeFailure(
     // A compound file without the main stream of an Office format is something else, such as an Outlook mail
     // or an installer.
     return modernFormat !== undefined && canRead(modernFormat)
-      ? "document-damaged"
+      ? "document-unreadable"
       : "document-format-not-supported";
   }
   const bytes = document.slice(0, document.length);
-  if (Buffer.from(bytes.subarray(0, 2)).toString("latin1") !== "PK") return "document-damaged";
+  if (Buffer.from(bytes.subarray(0, 2)).toString("latin1") !== "PK") return "document-unreadable";
   if (isLockedArchive(bytes)) return "document-locked";
-  return detectOfficeFormat(bytes) === undefined ? "document-format-not-supported" : "document-damaged";
+  if (detectOfficeFormat(bytes) === undefined) return "document-format-not-supported";
+  const hasDirectory = Buffer.from(bytes.subarray(-maxZipEndBytes)).includes("PK\x05\x06");
+  return hasDirectory ? "document-unreadable" : "document-damaged";
 }
+
+/** The record that ends a ZIP archive, with the longest comment. */
+const maxZipEndBytes = 22 + 65_535;
 
 /**
  * The name of the main stream in each old binary Office format, such as .doc or .xls. Each is paired with a

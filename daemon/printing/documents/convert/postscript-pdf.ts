@@ -57,7 +57,9 @@ export const convertPostScript: Converter = async (document, gs, sandbox, limits
       { [emptyExitCode]: "document-empty" },
     );
   const output = await run("-f", inputPath);
-  return isRefusal(output) && output.refused === "document-damaged"
-    ? run("-c", buildTolerantRun(inputPath))
-    : output;
+  if (!isRefusal(output) || !["document-damaged", "document-unreadable"].includes(output.refused))
+    return output;
+  const second = await run("-c", buildTolerantRun(inputPath));
+  // Only the first run reports the document's error.
+  return isRefusal(second) && second.refused === "document-unreadable" ? output : second;
 };

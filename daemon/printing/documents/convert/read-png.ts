@@ -55,7 +55,7 @@ export async function readPng(file: ByteSource, maxPixels = maxPagePixels): Prom
   const samples = samplesByColorType[type];
   if (samples === undefined || ![1, 2, 4, 8, 16].includes(bits) || width * height === 0)
     return refuse("document-damaged");
-  if (width * height > maxPixels) return refuse("document-too-large", { page: 1 });
+  if (width * height > maxPixels) return refuse("document-too-large", { megapixels: maxPixels / 1e6 });
   const transparentColor =
     alphas && (type === 0 || type === 2) && alphas.length >= samples * 2
       ? Array.from({ length: samples }, (_, i) => alphas.readUInt16BE(i * 2))

@@ -39,10 +39,10 @@ export async function convertTextToPdf(
   sandbox: Sandbox,
   maxPages: number,
 ): Promise<Iterable<Uint8Array> | Refusal> {
-  if (bytes.length > maxTextBytes) return refuse("document-too-large", { bytes: bytes.length });
+  if (bytes.length > maxTextBytes) return refuse("document-too-large", { limit: maxTextBytes });
   const text = await decodeText(bytes);
   const pages = paginate(alignColumns(text, sheet.columns), sheet, maxPages);
-  if (pages === undefined) return refuse("document-too-large");
+  if (pages === undefined) return refuse("document-too-large", { maxPages });
   if (pages.length === 0) return refuse("document-empty");
   const font = readFileSync(fontFile);
   const glyph = readGlyphMap(font);

@@ -31,9 +31,15 @@ const maxBitsPerSample = 16;
 const faxArguments = ["-n", "-z", "-x", String(defaultDpi), "-y", String(defaultDpi), "/proc/self/fd/3"];
 /**
  * Make `tiff2rgba` write compressed strips of 64 pixel rows. Without compression, its output would reach the
- * document size limit after seven pages.
+ * document size limit after seven pages. `-M 0` lifts its own limit of memory, which is below A3 at 600 dpi.
  */
-const colourArguments = ["-c", "zip", "-r", "64", "/proc/self/fd/3", decodedPath];
+const colourArguments = ["-M", "0", "-c", "zip", "-r", "64", "/proc/self/fd/3", decodedPath];
+
+/** Enough for A4 at 1200 dpi and A0 at 300. `tiff2rgba` holds four bytes a pixel, and the strip that it reads. */
+const maxDecodedPixels = 150_000_000;
+const decodingLimits = { addressBytes: 1536 * 1024 * 1024, cpuSeconds: 120 };
+/** `tiff2rgba` reports a strip that it cannot decode, but goes on and exits with 0. */
+const brokenStrip = /not yet in table|Decoding error|Not enough data|Read error/;
 
 export async function convertTiffToPdf(
   document: HeldDocument,
@@ -53,17 +59,22 @@ export async function convertTiffToPdf(
   }
   if (pages.every((page) => joinJpegStrips(page, document) !== undefined))
     return writePicturesPdf(jpegPages(pages, document));
+  const pixelsOf = (page: TiffPage): number =>
+    firstTagValue(page, tiffTags.width, 0) * firstTagValue(page, tiffTags.height, 0);
+  if (pages.some((page) => pixelsOf(page) > maxDecodedPixels))
+    return refuse("document-too-large", { megapixels: maxDecodedPixels / 1e6 });
+  let isBroken = false;
   try {
     const output = await runConverter(
       sandbox,
       join(dirname(program), "tiff2rgba"),
       colourArguments,
       document,
-      limits,
+      { ...limits, ...decodingLimits, onStderr: (text) => (isBroken = brokenStrip.test(text)) },
     );
     if (isRefusal(output)) return output;
     output.close();
-    return await buildPdfFromDecoded(directories, document, limits);
+    return isBroken ? refuse("document-damaged") : await buildPdfFromDecoded(directories, document, limits);
   } finally {
     rmSync(decodedPath, { force: true });
   }
@@ -115,7 +126,7 @@ async function buildPdfFromDecoded(
   };
   try {
     const decoded = readTiffPages(decodedFile, limits.maxPages) ?? [];
-    if (decoded.length !== pages.length) return refuse("document-damaged");
+    if (decoded.length !== pages.length) return refuse("document-unreadable");
     return await holdDocument(writePicturesPdf(decodedPages(pages, decoded, document, decodedFile)), {
       maxBytes: limits.maxBytes,
       directory: tmpfsDirectory,

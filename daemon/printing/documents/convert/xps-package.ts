@@ -56,7 +56,7 @@ function unpack(archive: Uint8Array, maxBytes: number): Parts | Refusal {
     });
     return joinPieces(entries);
   } catch {
-    return refuse(isTooLarge() ? "document-too-large" : "document-damaged");
+    return isTooLarge() ? refuse("document-too-large", { unpacked: maxBytes }) : refuse("document-damaged");
   }
 }
 
@@ -83,7 +83,7 @@ function listPages(parts: Parts, maxPages: number): readonly string[] | Refusal 
   const pages: string[] = [];
   for (const document of listLinks(parts, sequence, /^<(?:\w+:)?DocumentReference\s/)) {
     const own = listLinks(parts, document, /^<(?:\w+:)?PageContent\s/);
-    if (pages.length + own.length > maxPages) return refuse("document-too-large");
+    if (pages.length + own.length > maxPages) return refuse("document-too-large", { maxPages });
     if (![document, ...own].every((name) => parts.has(name))) return refuse("document-damaged");
     pages.push(...own);
   }

@@ -56,7 +56,7 @@ export async function holdDocument(
     for await (const chunk of chunks) {
       if (held.length + chunk.length > limits.maxBytes) {
         held.close();
-        return refuse("document-too-large", { bytes: held.length + chunk.length });
+        return refuse("document-too-large", { unpacked: limits.maxBytes });
       }
       held.append(chunk);
     }

@@ -1,5 +1,6 @@
 // Settings and limits of inspection. Passed as arguments; nothing here is read from the environment.
 import { maxDocumentPages } from "../../../domain/jobs/document.ts";
+import { type Refusal, refuse } from "../../../domain/refusal.ts";
 
 export interface InspectSettings {
   /**
@@ -52,6 +53,9 @@ export const maxTimeouts = 10;
 
 /** A document with a banner is rendered more coarsely so that it fits in memory. This allows about 13 m² a page. */
 export const minBannerDpi = 20;
+
+export const refuseLargePage = (maxPixels: number, dpi: number): Refusal =>
+  refuse("document-too-large", { squareMetres: Math.floor(maxPixels * (0.0254 / dpi) ** 2) });
 
 export const inspectDefaults: InspectSettings = {
   engine: "auto",

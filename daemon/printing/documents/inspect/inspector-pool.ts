@@ -195,6 +195,8 @@ export function createInspection(options: InspectionOptions): Inspection {
           lackedMemory: error.lackedMemory,
         });
         if (error.lackedMemory) throw createMemoryFault("an inspector or its program was killed");
+        if (error.exceededMs && attempt === maxAttempts)
+          return refuse("document-too-large", { seconds: Math.ceil(error.exceededMs / 1000) });
         if (task.picture) break; // only one engine draws pictures
       } finally {
         await releaseInspector(inspector, task);
@@ -242,7 +244,7 @@ export function createInspection(options: InspectionOptions): Inspection {
     },
     async inspect(format, open, size, signal, firstPage, commands, onPdf) {
       const heldBytes = isHeldWhole(format) ? size : 0;
-      if (heldBytes > settings.maxBytes) return refuse("document-too-large", { bytes: size });
+      if (heldBytes > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
       const task = { ...(await sizeTask(format, open, heldBytes)), firstPage, commands };
       const work = async (turn: AbortSignal) => {
         if (!onPdf) return inspect(task, turn);
@@ -254,14 +256,14 @@ export function createInspection(options: InspectionOptions): Inspection {
       return queue.run({ bytes: task.bytes, signal }, work).catch(refuseForMemory);
     },
     async toPdf(format, open, size, signal) {
-      if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
+      if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
       const task = await sizeTask(format, open, size);
       return printingQueue.run({ bytes: task.bytes, signal }, (turn) => convert(task, turn));
     },
     stamp: async (open, size, stamp, signal) =>
       convert({ ...(await sizeTask("application/pdf", open, size)), stamp }, signal),
     async unlock(open, size, password) {
-      if (size > settings.maxBytes) return refuse("document-too-large", { bytes: size });
+      if (size > settings.maxBytes) return refuse("document-too-large", { limit: settings.maxBytes });
       const task = { ...(await sizeTask("application/pdf", open, size)), password };
       return printingQueue.run(task, (turn) => convert(task, turn));
     },

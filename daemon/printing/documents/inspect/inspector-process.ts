@@ -70,8 +70,11 @@ export class InspectorLost extends Error {
   /** The PDF engine that was running at the time. */
   readonly trying: PdfEngineName | undefined;
   readonly lackedMemory: boolean;
-  constructor(trying: PdfEngineName | undefined, lackedMemory: boolean) {
+  /** The timeout that it exceeded, if that is why it was killed. */
+  readonly exceededMs: number | undefined;
+  constructor(trying: PdfEngineName | undefined, lackedMemory: boolean, exceededMs?: number) {
     super("inspector ended amid a document");
+    this.exceededMs = exceededMs;
     this.lackedMemory = lackedMemory;
     this.trying = trying;
   }
@@ -112,11 +115,9 @@ const cpuSeconds = maxNestedCpuSeconds;
 
 const openFiles = 256;
 
-/**
- * The timeout is this many times longer for office documents, because a busy box can take a minute to start
- * LibreOffice.
- */
-const officeTimeoutFactor = 3;
+/** A busy box can take a minute to start LibreOffice, or to unpack a scan of A3 at 600 dpi. */
+const slowFormats: readonly DocumentFormat[] = [...officeFormats, "image/tiff"];
+const slowTimeoutFactor = 3;
 
 /**
  * An inspector that has grown beyond this is replaced after its current document, because WebAssembly never
@@ -223,18 +224,23 @@ class RunningInspector implements Inspector {
     const takePicture = task.picture?.take ?? task.firstPage;
     const resultReceived = Promise.withResolvers<void>();
     const stop = (): void => this.kill();
-    const timeoutMs =
-      this.#timeoutMs * (officeFormats.some((each) => each === task.format) ? officeTimeoutFactor : 1);
-    let cancelTimeout = this.#clock.after(timeoutMs, stop);
+    const timeoutMs = this.#timeoutMs * (slowFormats.includes(task.format) ? slowTimeoutFactor : 1);
+    let exceededMs: number | undefined;
+    const expire = (): void => {
+      exceededMs = timeoutMs;
+      stop();
+    };
+    let cancelTimeout = this.#clock.after(timeoutMs, expire);
     let timeouts = 1;
     const renewTimeout = (): void => {
       if (++timeouts > maxTimeouts) return;
       cancelTimeout();
-      cancelTimeout = this.#clock.after(timeoutMs, stop);
+      cancelTimeout = this.#clock.after(timeoutMs, expire);
     };
     signal?.addEventListener("abort", stop, { once: true });
     const result = new Promise<DocumentFacts | Refusal>((resolve, reject) => {
-      this.#onLost = (): void => reject(new InspectorLost(trying, wasKilledForMemory(this.#child)));
+      this.#onLost = (): void =>
+        reject(new InspectorLost(trying, wasKilledForMemory(this.#child), exceededMs));
       this.#onFrame = (frame): void => {
         if (frame.kind === frameKinds.trying) trying = parseEngineName(frame);
         else if (frame.kind === frameKinds.progress) renewTimeout();

@@ -200,7 +200,7 @@ class JpegReader {
     if (segment.length < 6 + count * 3 || count === 0 || count > 4 || width === 0 || height === 0)
       throw new JpegDamage("frame header");
     if (width * height > maxJpegPixels) {
-      this.#refusal = refuse("document-too-large", { pixels: width * height });
+      this.#refusal = refuse("document-too-large", { megapixels: maxJpegPixels / 1e6 });
       return;
     }
     const declared = Array.from({ length: count }, (_, i) => ({

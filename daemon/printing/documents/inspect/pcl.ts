@@ -73,7 +73,7 @@ export function createPclDecoder(
     finish(): DocumentFacts | Refusal {
       if (rest.length <= maxTokenBytes) file.end().forEach(read);
       reader?.end();
-      if (pages.length > maxPages) return refuse("document-too-large", { pages: pages.length });
+      if (pages.length > maxPages) return refuse("document-too-large", { maxPages });
       if (rest.length > maxTokenBytes) return refuse("document-damaged");
       if (pages.length === 0) return refuse("document-empty");
       return file.describe(

@@ -12,6 +12,7 @@ import {
   PdfDamage,
   type PdfDict,
   PdfEndless,
+  PdfOvergrown,
   PdfTooLarge,
   type PdfValue,
 } from "./pdf-syntax.ts";
@@ -150,14 +151,14 @@ class Nesting {
     const known = this.#weights.get(ref);
     if (known !== undefined) return known;
     if (this.#weights.has(ref)) throw new PdfEndless("a drawing draws itself");
-    if (depth > maxDepth) throw new PdfEndless("drawings are nested too deeply");
+    if (depth > maxDepth) throw new PdfOvergrown("drawings are nested too deeply");
     this.#weights.set(ref, undefined);
     const weight = 1 + this.#weighContent(ref, outer, depth);
     if (
       weight >
       Math.min(maxDrawings, Math.max(alwaysAllowedDrawings, maxDrawingsPerOperator * this.#operatorCount))
     )
-      throw new PdfEndless("drawings multiply each other");
+      throw new PdfOvergrown("drawings multiply each other");
     this.#weights.set(ref, weight);
     return weight;
   }

@@ -114,7 +114,7 @@ export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusa
     const kids = kidsOf(file, dict, step.above === undefined);
     if (kids === "contradictory") return refuse("document-damaged");
     if (kids === undefined) {
-      if (pages.length >= maxPages) return refuse("document-too-large", { pages: pages.length + 1 });
+      if (pages.length >= maxPages) return refuse("document-too-large", { maxPages });
       const box = findVisibleBox(file, inherited);
       const annotations = readAnnotations(file, dict, box, layers);
       pages.push({ ...measurePage(file, dict, box), ...defined({ annotationShade: annotations?.shade }) });
@@ -126,13 +126,13 @@ export function walkPages(file: PdfFile, maxPages: number): PdfPageTree | Refusa
     const ref = isRef(step.value) ? step.value : undefined;
     if (ref && step.path.has(ref.ref)) return refuse("document-damaged");
     if (nodes.length >= Math.max(minNodeLimit, maxPages * nodesPerPage))
-      return refuse("document-too-large", { nodes: nodes.length });
+      return refuse("document-too-large", { maxPages });
     if (steps.length + kids.length > maxPages * nodesPerPage + minNodeLimit)
-      return refuse("document-too-large", { pages: kids.length });
+      return refuse("document-too-large", { maxPages });
     const node: CountedNode = { above: step.above, ref, dict, pages: 0 };
     nodes.push(node);
     const path = ref ? new Set(step.path).add(ref.ref) : step.path;
-    if (path.size > maxTreeDepth) return refuse("document-damaged");
+    if (path.size > maxTreeDepth) return refuse("document-unreadable");
     for (let i = kids.length - 1; i >= 0; i--)
       steps.push({ value: kids[i] ?? null, inherited, path, above: node });
   }

@@ -3,7 +3,7 @@
 import { type PDFiumLibrary as Library, PDFiumLibrary } from "@hyzyla/pdfium";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
-import type { InspectSettings } from "./inspection-limits.ts";
+import { type InspectSettings, refuseLargePage } from "./inspection-limits.ts";
 import type { Drawing, DrawnPage } from "./pdf-engine.ts";
 import { writeDecryptedCopy } from "./pdf-unlock.ts";
 import { encodePng } from "./png.ts";
@@ -156,7 +156,7 @@ function drawDocument(
   const drawn = withDocument(module, document, (opened): Drawing => {
     const count = module._FPDF_GetPageCount(opened);
     if (count === 0 && pages === undefined) return refuse("document-empty");
-    if (count > settings.maxPages) return refuse("document-too-large", { pages: count });
+    if (count > settings.maxPages) return refuse("document-too-large", { maxPages: settings.maxPages });
     if (pages !== undefined && count < pages) return "gave-up";
     const drawn: DrawnPage[] = [];
     for (let index = 0; index < count; index++) {
@@ -167,7 +167,7 @@ function drawDocument(
         height,
       }));
       if (page === undefined) return refuse("document-damaged", { page: index + 1 });
-      if (page === "too-large") return refuse("document-too-large", { page: index + 1 });
+      if (page === "too-large") return refuseLargePage(settings.maxPagePixels, settings.dpi);
       drawn.push(page);
     }
     return drawn;

@@ -7,7 +7,7 @@ import type { PdfFile } from "./pdf-file.ts";
 import { isArray, isName, PdfDamage, type PdfDict, type PdfValue } from "./pdf-syntax.ts";
 
 /** The largest unpacked picture that fits into each engine's memory limit. */
-const maxPictureBytes = { poppler: 672 * mebibyte, pdfium: 288 * mebibyte };
+export const maxPictureBytes = { poppler: 672 * mebibyte, pdfium: 288 * mebibyte };
 /** Poppler keeps up to four numbers for each pixel of a JPEG 2000 picture. PDFium decodes it small. */
 const jpxPixelBytes = 16;
 

@@ -37,6 +37,9 @@ export class PdfTooLarge extends Error {}
 /** Thrown when a drawing contains itself, or expands so far that no reader would finish. */
 export class PdfEndless extends Error {}
 
+/** The second of these cases, in which the document may be sound. */
+export class PdfOvergrown extends PdfEndless {}
+
 /** Thrown when the bytes violate the PDF format. */
 export class PdfDamage extends Error {}
 

@@ -5,10 +5,11 @@ import type { DocumentFacts, Page } from "../../../domain/jobs/document.ts";
 import { OddSizes } from "../../../domain/jobs/odd-sizes.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "./held-document.ts";
-import { type InspectSettings, minBannerDpi } from "./inspection-limits.ts";
+import { type InspectSettings, minBannerDpi, refuseLargePage } from "./inspection-limits.ts";
 import type { Drawing, PdfEngineName } from "./pdf-engine.ts";
 import { PdfFile } from "./pdf-file.ts";
 import { type PdfPageTree, walkPages } from "./pdf-pages.ts";
+import { maxPictureBytes } from "./pdf-pictures.ts";
 import type { Pdfium } from "./pdf-pdfium.ts";
 import { detectPlaceholder } from "./pdf-placeholder.ts";
 import { drawWithPoppler, type Poppler } from "./pdf-poppler.ts";
@@ -18,6 +19,7 @@ import {
   PdfDamage,
   PdfEndless,
   PdfLocked,
+  PdfOvergrown,
   PdfProtected,
   PdfTooLarge,
 } from "./pdf-syntax.ts";
@@ -72,7 +74,7 @@ async function drawPages(
   const engines = chooseEngines(document, tree?.pages.length, tools).filter(
     (engine) => !tree?.unfitEngines.includes(engine),
   );
-  if (engines.length === 0) return refuse("document-too-large");
+  if (engines.length === 0) return refuse("document-too-large", { unpacked: maxPictureBytes.poppler });
   let refusal: Refusal | undefined;
   let closeCallFacts: DocumentFacts | undefined;
   for (const engine of engines) {
@@ -119,10 +121,9 @@ function readTree(document: HeldDocument, settings: InspectSettings): ParsedTree
     if (placeholder) return refuse(placeholder);
     const tree = walkPages(file, settings.maxPages);
     if (isRefusal(tree)) return tree;
-    const oversizedIndex = tree.pages.findIndex(
-      (page) => highestDpiOf(page, settings) < Math.min(minBannerDpi, settings.dpi),
-    );
-    if (oversizedIndex >= 0) return refuse("document-too-large", { page: oversizedIndex + 1 });
+    const dpi = Math.min(minBannerDpi, settings.dpi);
+    if (tree.pages.some((page) => highestDpiOf(page, settings) < dpi))
+      return refuseLargePage(settings.maxPagePixels, dpi);
     const { corrections, colorCorrections } = tree;
     const printUpdate =
       corrections.length > 0 || file.xref.kind === "searched" ? buildPdfUpdate(file, corrections) : undefined;
@@ -132,7 +133,7 @@ function readTree(document: HeldDocument, settings: InspectSettings): ParsedTree
   } catch (error) {
     if (error instanceof PdfProtected) return refuse("document-protected");
     if (error instanceof PdfLocked) return refuse("document-password-error");
-    if (error instanceof PdfTooLarge) return refuse("document-too-large");
+    if (error instanceof PdfTooLarge || error instanceof PdfOvergrown) return refuse("document-too-large");
     if (error instanceof PdfContradiction || error instanceof PdfEndless) return refuse("document-damaged");
     if (error instanceof PdfDamage) return undefined;
     throw error;

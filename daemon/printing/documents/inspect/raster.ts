@@ -7,7 +7,7 @@ import { OddSizes } from "../../../domain/jobs/odd-sizes.ts";
 import type { PaperSize } from "../../../domain/jobs/paper-size.ts";
 import type { Transform } from "../../../domain/printers/raster.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { type ColorRule, minBannerDpi } from "./inspection-limits.ts";
+import { type ColorRule, minBannerDpi, refuseLargePage } from "./inspection-limits.ts";
 import { RasterSurvey } from "./raster-survey.ts";
 
 export type RasterColor = "gray" | "rgb" | "cmy" | "cmyk";
@@ -98,7 +98,7 @@ export function createRasterDecoder(
   const sizes = new OddSizes();
 
   const openPage = (bytes: Uint8Array): Refusal | undefined => {
-    if (pages.length >= limits.maxPages) return refuse("document-too-large", { pages: pages.length + 1 });
+    if (pages.length >= limits.maxPages) return refuse("document-too-large", { maxPages: limits.maxPages });
     const page = dialect.readPage(bytes, pages.length % 2 === 1);
     if (isRefusal(page)) return page;
     const sizeRefusal = checkPage(page, limits);
@@ -181,7 +181,7 @@ function checkPage(page: RasterPage, limits: RasterLimits): Refusal | undefined 
   const dpi = Math.min(minBannerDpi, limits.dpi);
   const pixels = (page.width / Math.max(1, page.dpiX / dpi)) * (page.height / Math.max(1, page.dpiY / dpi));
   if (pixels > limits.maxPagePixels || page.unitsPerLine * page.unitBytes > maxLineBytes)
-    return refuse("document-too-large", { pixels: Math.round(pixels) });
+    return refuseLargePage(limits.maxPagePixels, dpi);
   return undefined;
 }
 

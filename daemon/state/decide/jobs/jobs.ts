@@ -220,7 +220,7 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   if (!job) return notFound;
   if (job.reservation !== undefined) return notPossible;
   const inspected = fitProblemToLevel(view, command.document);
-  const { facts, problem: found, pdf, ...document } = inspected;
+  const { facts, problem: found, exceeds, pdf, ...document } = inspected;
   // A raw queue or a tracked queue is allowed to print a document whose pages cannot be counted. That does
   // not apply to a document that was counted earlier and has since been damaged in the spool.
   const mayPass =
@@ -242,7 +242,12 @@ export function describeDocument(command: Command<"describe-document">, view: Vi
   const problem = arrival ? undefined : found;
   const owner = ownerOfJob(view, job);
   if (problem && owner)
-    notifyUser(view, owner, "refused", { id: `${job.id} refused`, title: job.title, problem });
+    notifyUser(view, owner, "refused", {
+      id: `${job.id} refused`,
+      title: job.title,
+      problem,
+      ...defined({ facts: exceeds }),
+    });
   return described;
 }
 

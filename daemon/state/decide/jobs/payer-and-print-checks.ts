@@ -112,7 +112,7 @@ function findDocumentAndPrinter(
   | Refusal {
   if (!job.document) return refuse("job-not-possible");
   const { facts, format } = job.document;
-  if (!facts) return refuse(job.document.problem ?? "job-not-possible");
+  if (!facts) return refuse(job.document.problem ?? "job-not-possible", job.document.exceeds);
   const problem = validateTicket(requested);
   if (problem) return problem;
   const printer = view.get(keys.printer(printerName));

@@ -8,7 +8,7 @@ import type { Actor } from "../../../domain/money/ledger.ts";
 import type { Money } from "../../../domain/money/money.ts";
 import type { Printer } from "../../../domain/printers/printing.ts";
 import { type Refusal, refuse } from "../../../domain/refusal.ts";
-import { hasLevel, sizeChangesFrom } from "../../feature-levels.ts";
+import { fittedSlidesFrom, hasLevel, sizeChangesFrom } from "../../feature-levels.ts";
 import type { KeyReader } from "../../transaction-view.ts";
 import type { PrintWay, WayRequest } from "./driver-passthrough.ts";
 
@@ -26,7 +26,11 @@ export function toSizeFields(
   { requested, printer: { capabilities }, prices }: PrintAtPrinter,
 ): Pick<Quote, "resized" | "asksSize"> {
   if (original) return {};
-  const fields = describeResizing({ requested, ticket, making, facts, format, capabilities }, prices);
+  const fitsSlides = hasLevel(view, fittedSlidesFrom);
+  const fields = describeResizing(
+    { requested, ticket, making, facts, format, capabilities, fitsSlides },
+    prices,
+  );
   if (!fields.resized || !hasLevel(view, sizeChangesFrom)) return {};
   return queue.mode === "tracked" ? { resized: fields.resized } : fields;
 }

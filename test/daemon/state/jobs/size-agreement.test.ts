@@ -80,6 +80,34 @@ for (const [what, job] of Object.entries(unasked))
     assert.match(messageSentence("en", message, "EUR", "title"), /pages are .* A4/);
   });
 
+const slides = "application/vnd.openxmlformats-officedocument.presentationml.presentation";
+const fitted: Readonly<Record<string, SizedJob>> = {
+  "slides of any shape": { pages: [[275, 190]], format: slides },
+  "slides in the older format": { pages: [[254, 191]], across: true, format: "application/msword" },
+  "the largest slides, in a PDF": { pages: [[677, 381]], across: true },
+  "a tiny picture": { pages: [[3, 15]], format: "image/tiff" },
+};
+for (const [what, job] of Object.entries(fitted))
+  test(`a direct queue fits ${what} without a question or a scale`, () => {
+    assert.equal(quoteOf(job).resized, undefined);
+    assert.equal(verdictOf(sendSizedJob(job).release({ by: byBox })), "prints");
+  });
+
+test("a scan of A3 is reduced without a question, and its owner is told", () => {
+  const scan: SizedJob = { pages: [[297, 420]], format: "image/tiff" };
+  assert.equal(effectText("en", encodeRuleEffect(quoteOf(scan))), "A3 pages are reduced to A4 (71%).");
+  assert.equal(verdictOf(sendSizedJob(scan).release({ by: byBox })), "prints");
+});
+
+test("a poster made as a slide, slides that would be cut off and a leaflet still wait for their owner", () => {
+  const jobs: readonly SizedJob[] = [
+    { pages: [[1200, 900]], across: true, format: slides },
+    { pages: [[339, 191]], format: slides, engines: [] },
+    { pages: [[150, 200]] },
+  ];
+  for (const job of jobs) assert.equal(verdictOf(sendSizedJob(job).release({ by: byBox })), "size-changes");
+});
+
 test("a card alone, a release in bulk and an agreement to another size do not resize a job", () => {
   const { release } = sendSizedJob(poster);
   const shown = quoteOf(poster).total;

@@ -1,6 +1,7 @@
 // A school whose printer has given papers, with one job whose pages have given sizes.
+import assert from "node:assert/strict";
 import type { ConversionEngine } from "../../../../daemon/domain/jobs/conversion-plan.ts";
-import { plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
+import { type DocumentFormat, plainTicket, type Ticket } from "../../../../daemon/domain/jobs/document.ts";
 import { OddSizes } from "../../../../daemon/domain/jobs/odd-sizes.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { Capabilities } from "../../../../daemon/domain/printers/printer-capabilities.ts";
@@ -15,6 +16,8 @@ import { box } from "../world.ts";
 export interface SizedJob {
   /** The width and height of each page in millimetres. */
   readonly pages: readonly (readonly [number, number])[];
+  readonly format?: DocumentFormat;
+  readonly across?: true;
   readonly printer?: Partial<Capabilities>;
   readonly ticket?: Partial<Ticket>;
   readonly mode?: QueueMode;
@@ -25,6 +28,8 @@ export const pointsPerMm = 72 / 25.4;
 
 export function sendSizedJob({
   pages,
+  format = "application/pdf",
+  across,
   printer,
   ticket,
   mode = "direct",
@@ -38,8 +43,15 @@ export function sendSizedJob({
     color: false,
     size: sizes.classOf(width * pointsPerMm, height * pointsPerMm),
   }));
-  const facts = { pages: classified, ...sizes.facts, copiesInside: 1, engine: "test" };
-  const job = { ...jobOf("j1", facts, "proven"), ticket: { ...plainTicket, ...ticket } };
+  const facts = {
+    pages: classified,
+    ...sizes.facts,
+    ...(across && { across }),
+    copiesInside: 1,
+    engine: "test",
+  };
+  const { document = assert.fail(), ...sent } = jobOf("j1", facts, "proven");
+  const job = { ...sent, document: { ...document, format }, ticket: { ...plainTicket, ...ticket } };
   acceptTestJob(world, job);
   return {
     world,

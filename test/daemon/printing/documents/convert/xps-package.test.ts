@@ -28,8 +28,14 @@ test("the pages of all documents are listed in order, also from pieces and from 
 test("a package that is cut short, lacks a page or exceeds a limit is refused", () => {
   for (const damaged of [whole.subarray(0, 300), zipSync(withoutLastPage)])
     assert.deepEqual(flattenXps(damaged, limits), { refused: "document-damaged" });
-  for (const lower of [{ maxPages: 1 }, { maxBytes: 1_500 }])
-    assert.deepEqual(flattenXps(whole, { ...limits, ...lower }), { refused: "document-too-large" });
+  for (const [lower, named] of [
+    [{ maxPages: 1 }, { maxPages: 1 }],
+    [{ maxBytes: 1_500 }, { unpacked: 1_500 }],
+  ])
+    assert.deepEqual(flattenXps(whole, { ...limits, ...lower }), {
+      refused: "document-too-large",
+      with: named,
+    });
 });
 
 test("a picture with a colour profile is kept, and one in JPEG XR refuses the document", () => {

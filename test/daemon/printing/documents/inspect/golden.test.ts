@@ -26,7 +26,7 @@ async function inspectHonest(inspection: Inspection, name: string): ReturnType<t
   const deadline = systemClock.timeout(120_000);
   for (;;) {
     const found = await inspectFixture(inspection, await fixture(name));
-    if (!isRefusal(found) || found.refused !== "document-unreadable" || deadline.aborted) return found;
+    if (!isRefusal(found) || !found.with?.["seconds"] || deadline.aborted) return found;
   }
 }
 

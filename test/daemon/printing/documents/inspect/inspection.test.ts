@@ -113,7 +113,7 @@ test("an unresponsive document analysis process is killed after a timeout", asyn
   const inspection = inspectionWith({ inspectors: 1, timeoutMs: 300 });
   const bytes = readFileSync((await fixture("document-a4.pdf")).path);
   const found = await inspection.inspect("application/pdf", () => stallHalfway(bytes), bytes.length);
-  assert.deepEqual(found, { refused: "document-unreadable" });
+  assert.deepEqual(found, { refused: "document-too-large", with: { seconds: 1 } });
 });
 
 test("a book gets its time anew as its pages are counted, but ten times at most", {
@@ -262,7 +262,7 @@ test("a document too large to buffer is refused unread, unless it is a raster", 
   const never = (): AsyncIterable<Uint8Array> => assert.fail("was read");
   assert.deepEqual(await inspection.inspect("application/pdf", never, 5_000), {
     refused: "document-too-large",
-    with: { bytes: 5_000 },
+    with: { limit: 1_000 },
   });
   assert.ok(!isRefusal(await inspectFixture(inspection, await fixture("gray.pwg"))));
 });

@@ -113,6 +113,6 @@ test("a picture of absurd size is refused by its header", () => {
   bytes.writeUInt16BE(65_000, at + 7);
   assert.deepEqual(inspectJpeg(bytes, inspectDefaults), {
     refused: "document-too-large",
-    with: { pixels: 65_000 * 65_000 },
+    with: { megapixels: 300 },
   });
 });

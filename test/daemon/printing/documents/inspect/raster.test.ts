@@ -215,5 +215,5 @@ test("arbitrary bytes are either analysed as a raster or refused", () => {
 test("an endless raster is refused at the page limit", () => {
   const page: RasterPageToWrite = { width: 8, height: 1, dpi: 50, kind: "sgray", pixel: () => [255] };
   const found = decode(createUrfDecoder({ ...inspectDefaults, maxPages: 10 }), urfFile(Array(11).fill(page)));
-  assert.deepEqual(found, { refused: "document-too-large", with: { pages: 11 } });
+  assert.deepEqual(found, { refused: "document-too-large", with: { maxPages: 10 } });
 });
