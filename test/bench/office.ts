@@ -1,11 +1,15 @@
-// Measures the time from sending an office document until it is priced. LibreOffice generates the documents,
-// and the box reads them with LibreOffice too.
-import { execFile } from "node:child_process";
+// Compares an office document's way to its price with LibreOffice alone, and its release with that of its own PDF.
+// The runs alternate, so that a busy machine slows both sides alike.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { promisify } from "node:util";
+import { sumBy } from "../../daemon/domain/sum.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
-import { findProgram, findSandbox } from "../../daemon/runtime/sandbox.ts";
+import { findProgram, findSandbox, niceness } from "../../daemon/runtime/sandbox.ts";
+import { listProcessTree } from "../daemon/printing/documents/inspect/inspection-fixture.ts";
 import {
   type BoxProcess,
   furnishBox,
@@ -14,11 +18,13 @@ import {
   removeDirectory,
   startBoxProcess,
 } from "../e2e/box-process.ts";
-import { type Figure, figureAtMost } from "./figure.ts";
+import { waitForEndedJobs } from "../e2e/hall.ts";
+import { type FakePrinter, startFakePrinter } from "../fakes/printer.ts";
+import { type Figure, median } from "./figure.ts";
 import { roomyConfig } from "./print-job.ts";
 
-/** Target duration. */
-const targetSeconds = 10;
+const rounds = 3;
+const maxRatio = 1.2;
 
 const page = `<draw:page><draw:frame svg:width="20cm" svg:height="5cm"><draw:text-box><text:p>A page</text:p></draw:text-box></draw:frame></draw:page>`;
 const namespaceOf = (name: string): string => `urn:oasis:names:tc:opendocument:xmlns:${name}:1.0`;
@@ -34,56 +40,118 @@ const sources = {
   pptx: ["slides.fodp", slides],
 } as const;
 
+/** Milliseconds on the clock, and of the processor. */
+interface Cost {
+  readonly elapsed: number;
+  readonly processor: number;
+}
+type Round = Record<"alone" | "priced" | "released" | "releasedPdf", Cost>;
+
 export async function runBenchmarks(): Promise<Figure[]> {
-  const soffice = await findProgram("soffice");
-  if (soffice === undefined || (await findSandbox()).bubblewrap === undefined) {
+  if ((await findProgram("soffice")) === undefined || (await findSandbox()).bubblewrap === undefined) {
     console.error("left out: no LibreOffice, or no bubblewrap, on this machine");
     return [];
   }
   const folder = await newDirectory();
-  const box = await startBoxProcess({ config: roomyConfig });
+  const [box, printer] = await Promise.all([startBoxProcess({ config: roomyConfig }), startFakePrinter()]);
   try {
-    await furnishBox(box, `folder:${folder}`);
-    const figures: Figure[] = [];
+    await furnishBox(box, printer.uri);
+    const results: Round[] = [];
     for (const [kind, [name, text]] of Object.entries(sources)) {
       await writeFile(join(folder, name), text);
-      const profile = `-env:UserInstallation=file://${join(folder, "profile")}`;
-      await promisify(execFile)(soffice, [
-        "--headless",
-        profile,
-        "--convert-to",
-        kind,
-        "--outdir",
-        folder,
-        join(folder, name),
-      ]);
-      const document = await readFile(join(folder, name.replace(/\w+$/, kind)));
-      figures.push(
-        figureAtMost(
-          `a document in ${kind}, sent → priced`,
-          await secondsToPrice(box, document),
-          "s",
-          targetSeconds,
-          "at most",
-        ),
-      );
+      await runLibreOffice(folder, name, kind);
+      const file = name.replace(/\w+$/, kind);
+      const document = await readFile(join(folder, file));
+      for (let round = 0; round < rounds; round++) {
+        const alone = await measure(
+          () => readTicks(process.pid, "children") * tickMs,
+          () => runLibreOffice(folder, file, "pdf"),
+        );
+        const { priced, released } = await print(box, printer, document);
+        const pdf = await print(box, printer, printer.documents.at(-1) ?? assert.fail());
+        results.push({ alone, priced, released, releasedPdf: pdf.released });
+      }
     }
-    return figures;
+    const priced = "an office document, sent → priced";
+    const released = "an office document, released → first byte";
+    return [
+      compare(results, priced, "elapsed", ["priced", "alone"], "LibreOffice alone"),
+      compare(results, `${priced}, processor`, "processor", ["priced", "alone"], "LibreOffice alone"),
+      compare(results, released, "elapsed", ["released", "releasedPdf"], "its PDF"),
+    ];
   } finally {
     await box.stop();
+    await printer.close();
     await Promise.all([folder, box.data].map(removeDirectory));
   }
 }
 
-async function secondsToPrice({ ready, client }: BoxProcess, document: Uint8Array): Promise<number> {
+function compare(
+  results: readonly Round[],
+  name: string,
+  time: keyof Cost,
+  sides: readonly (keyof Round)[],
+  other: string,
+): Figure {
+  const [own = 0, others = 0] = sides.map((side) =>
+    Math.round(median(results.map((each) => each[side][time]))),
+  );
+  const value = own / others;
+  const note = `medians: ${own} ms, and ${others} ms for ${other}`;
+  return { name, value, unit: "times", bound: maxRatio, ratio: value / maxRatio, note };
+}
+
+/** Runs LibreOffice with a profile that it keeps, in a session and at a priority like those of a box's programs. */
+async function runLibreOffice(folder: string, file: string, kind: string): Promise<void> {
+  const profile = `-env:UserInstallation=file://${join(folder, "profile")}`;
+  const args = ["-n", String(niceness), "soffice", "--headless", profile, "--convert-to", kind, file];
+  const [code] = await once(spawn("nice", args, { cwd: folder, stdio: "ignore", detached: true }), "exit");
+  assert.equal(code, 0);
+}
+
+async function print(box: BoxProcess, printer: FakePrinter, document: Uint8Array) {
+  const usedMs = (): number => sumBy(listProcessTree(box.pid), ({ pid }) => readTicks(pid, "all")) * tickMs;
+  const printed = printer.jobs.length;
+  let job = "";
+  const priced = await measure(usedMs, async () => {
+    await printJob(box.ready.ipp, document, "amelie", `office ${printed}`, [], "application/octet-stream");
+    for (; ; await systemClock.sleep(50)) {
+      const [held] = (await box.client.call("GET /api/v1/jobs", { query: { held: true } })).jobs;
+      assert.equal(held?.problem, undefined);
+      if (held?.price !== undefined) return void (job = held.id);
+    }
+  });
+  let answer: Promise<unknown> | undefined;
+  const released = await measure(usedMs, async () => {
+    answer = box.client.call("POST /api/v1/jobs/{job}/release", {
+      params: { job },
+      body: { printer: "hall" },
+      once: `release-${job}`,
+    });
+    while (!printer.jobs[printed]?.bytes) await systemClock.sleep(1);
+  });
+  await answer;
+  await waitForEndedJobs(box, printed + 1);
+  return { priced, released };
+}
+
+async function measure(usedMs: () => number, act: () => Promise<void>): Promise<Cost> {
+  const before = usedMs();
   const start = systemClock.monotonic();
-  const number = await printJob(ready.ipp, document, "amelie", "office", [], "application/octet-stream");
-  for (;;) {
-    const { jobs } = await client.call("GET /api/v1/jobs", { query: { held: true } });
-    const job = jobs.find((one) => one.number === number);
-    if (job?.impressions !== undefined && job.price !== undefined)
-      return (systemClock.monotonic() - start) / 1000;
-    if (job?.problem !== undefined) throw new Error(`no price: ${JSON.stringify(job)}`);
-    await systemClock.sleep(50);
+  await act();
+  return { elapsed: systemClock.monotonic() - start, processor: usedMs() - before };
+}
+
+const tickMs = 10;
+
+/** Reads the processor time of a process's ended children, and with `all` its own too (proc(5), fields 14 to 17). */
+function readTicks(pid: number, whose: "all" | "children"): number {
+  try {
+    const fields = readFileSync(`/proc/${pid}/stat`, "latin1")
+      .replace(/^.*\) /s, "")
+      .split(" ");
+    return sumBy(fields.slice(whose === "all" ? 11 : 13, 15), Number);
+  } catch {
+    return 0; // it has ended, and its parent has its time
   }
 }

@@ -19,7 +19,7 @@ const folder = join(scratchFolder, "office");
 const profile = join(folder, "profile");
 const source = join(folder, "document");
 
-/** LibreOffice needs this much for a long spreadsheet; a letter takes six seconds of CPU time. */
+/** LibreOffice needs this much for a long spreadsheet. */
 const limits = { addressBytes: 2 * 1024 * 1024 * 1024, cpuSeconds: 60 };
 
 const setting = (path: string, name: string, value: string): string =>
@@ -31,6 +31,9 @@ function writeProfile(locale: string): void {
     setting("Office.Common/Security/Scripting", "MacroSecurityLevel", "3"),
     // Decides dates, numbers and paper wherever a document leaves them to the computer.
     setting("Setup/L10N", "ooSetupSystemLocale", locale),
+    // A profile of an earlier version makes LibreOffice test its graphics, which takes longer than a letter.
+    setting("Setup/Product", "ooSetupLastVersion", "999.0"),
+    setting("Setup/Office", "ooSetupInstCompleted", "true"),
   ];
   writeOfficeFonts(join(profile, "user", "fonts"));
   writeFileSync(
