@@ -354,7 +354,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(people.handlers, services.people),
   ...withService(lists.handlers, services.lists),
   ...withService(directories.handlers, services.directories),
-  ...tills.handlers,
+  ...withService(tills.handlers, services.terminals),
   ...withService(payments.handlers, services.payments),
   ...printRoom.handlers,
   ...withService(copiers.handlers, services.copiers),

@@ -277,7 +277,9 @@ export type RefusalCode =
   | "waiting-lists-full" // the lists that wait for a second approval fill their room on the disk
   | "visits-full" // too many people are printing without an account at once
   | "visits-off" // printing without an account is switched off
+  | "voucher-not-here" // the voucher is no change, or this terminal cannot give change
   | "voucher-over" // the voucher has expired
+  | "voucher-owed" // a batch of change cannot be canceled
   | "voucher-unknown"
   | "voucher-used"
   | "time-differs" // the time given to confirm the box's clock differs too much from that clock

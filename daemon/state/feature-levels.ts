@@ -366,6 +366,12 @@ export const printerPlacesFrom = 4;
 /** An observer's payment devices give change. An older voter would refuse it. */
 export const observerChangeFrom = 4;
 
+/**
+ * Change is given under a code of digits, is taken at terminals and desks, and goes back to a payment's card. An older
+ * box would show another code, and would pay out without spending the voucher.
+ */
+export const spendableChangeFrom = 5;
+
 /** A visit records its site. Older boxes would leave that on the account of a visitor who buys a card. */
 export const visitSitesFrom = 5;
 

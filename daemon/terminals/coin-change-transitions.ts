@@ -26,12 +26,10 @@ export function signOutInactive(turn: Transition, state: SignedInState): State {
 }
 
 /** Closes the slot and the copier, and asks for the visitor's change and receipt. */
-export function toReceiptState(
-  turn: Transition,
-  { coins, copied: _copied, copier: _copier, ...visit }: UserSession,
-): State {
+export function toReceiptState(turn: Transition, { coins, copied, copier, ...visit }: UserSession): State {
   const id = turn.request({ name: "settle-visit", user: visit.person.id, paid: coins?.amount ?? zero });
-  return { name: "receipt", visit, id, since: turn.now };
+  const hasCopied = copier === "asked" || copied?.pages;
+  return { name: "receipt", visit, id, since: turn.now, ...(hasCopied ? { usedCopier: true } : {}) };
 }
 
 /** Records a visitor's card payment like inserted coins, so that it counts towards their change. */

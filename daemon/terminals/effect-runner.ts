@@ -7,7 +7,7 @@ import type { JobId, UserId } from "../domain/ids.ts";
 import type { Actor } from "../domain/money/ledger.ts";
 import { finishAtOnce, type LongWork, mapInSteps } from "../domain/long-work.ts";
 import type { Terminal } from "../domain/printers/printing.ts";
-import { isRefusal, refuse } from "../domain/refusal.ts";
+import { isRefusal, type Refusal, refuse } from "../domain/refusal.ts";
 import type { User } from "../domain/people/user.ts";
 import { ReservationClosed } from "../printing/jobs/settlements.ts";
 import { finishUrgently } from "../runtime/event-loop.ts";
@@ -31,6 +31,7 @@ export type ServiceEffect = Exclude<
       | "wake"
       | "give-back"
       | "begin-walk-up"
+      | "sign-in-by-code"
       | "settle-visit"
       | "pay-by-card"
       | "cancel-card"
@@ -114,8 +115,6 @@ export class EffectRunner {
           () => service.signInByCardAndSecret(effect.number, effect.secret, terminal.name),
           toKnownInput,
         );
-      case "sign-in-by-code":
-        return this.#request(effect.id, () => service.signInByCode(effect.code, terminal.name), toKnownInput);
       case "sign-in-by-login":
         return this.#request(
           effect.id,
@@ -130,7 +129,6 @@ export class EffectRunner {
     switch (effect.name) {
       case "sign-in-by-card":
       case "sign-in-by-card-and-secret":
-      case "sign-in-by-code":
       case "sign-in-by-login":
         return this.#signIn(effect);
       case "begin-sale":
@@ -198,10 +196,30 @@ export class EffectRunner {
     }
   }
 
-  beginWalkUp(request: number, walkUp: WalkUpService | undefined): void {
+  /** A code is a voucher's, or else somebody's, who then gets the vouchers that were typed before it. */
+  checkCode(
+    { id, code, vouchers = {} }: Extract<Effect, { name: "sign-in-by-code" }>,
+    walkUp: WalkUpService | undefined,
+  ): void {
+    const { service, terminal } = this.#parts;
+    const check = async (): Promise<Input | Refusal> => {
+      const amount = walkUp?.valueVoucher(code);
+      if (amount !== undefined) return isRefusal(amount) ? amount : { name: "voucher", id, code, amount };
+      const user = await service.signInByCode(code, terminal.name);
+      if (isRefusal(user)) return user;
+      const paid = await walkUp?.redeem(user.id, Object.keys(vouchers));
+      return isRefusal(paid) ? paid : { ...toKnownInput(id, user), ...defined({ paid }) };
+    };
+    this.#request(id, check, (_id, input) => input);
+  }
+
+  beginWalkUp(
+    { id: request, vouchers = {} }: Extract<Effect, { name: "begin-walk-up" }>,
+    walkUp: WalkUpService | undefined,
+  ): void {
     this.#request(
       request,
-      async () => (await walkUp?.begin()) ?? refuse("visits-off"),
+      async () => (await walkUp?.begin(Object.keys(vouchers))) ?? refuse("visits-off"),
       (id, { user, ...visit }) => ({ name: "walked-up", id, person: toPerson(user), ...visit }),
     );
   }
@@ -364,7 +382,7 @@ export function* quotePrices(
 
 const toActor = ({ login }: Person): Actor => ({ kind: "user", name: login });
 
-const toKnownInput = (id: number, user: User): Input => ({
+const toKnownInput = (id: number, user: User): Extract<Input, { name: "known" }> => ({
   name: "known",
   id,
   person: {

@@ -30,6 +30,8 @@ import type { UsableAmount } from "../domain/money/account.ts";
 /** The signed-in user. `credit` is absent for users with unlimited credit. */
 export interface Header {
   readonly person: string;
+  /** Set for a visitor, whom each screen names in its own language. */
+  readonly visitor?: true;
   /** The language of a visitor's own page, which a touch screen takes on. */
   readonly visitorLanguage?: string;
   readonly credit?: Money;
@@ -41,6 +43,8 @@ export interface Header {
   readonly coins?: { readonly amount: Money; readonly returnable: boolean };
   /** Set for a visitor beside a working coin slot. */
   readonly slot?: CoinValues;
+  /** Set with `slot` if a phone can pay too. */
+  readonly takesPhones?: true;
   /** Set for an account holder beside a working coin slot. */
   readonly takesCoins?: true;
   /** Set if missing credit can be paid by bank card. */
@@ -185,7 +189,8 @@ export type Screen =
     } & TerminalPrinters)
   /** Like "idle", but also names the queue that prints at this terminal. */
   | ({ readonly state: "identify"; readonly queue: QueueName } & TerminalPrinters)
-  | { readonly state: "code"; readonly digits: number }
+  /** `voucher` is the sum of the vouchers typed so far. With `copies`, # opens the copier with it. */
+  | { readonly state: "code"; readonly digits: number; readonly voucher?: Money; readonly copies?: true }
   | { readonly state: "checking" }
   // Does not name the card's owner, so that someone who finds a card learns nothing.
   | {

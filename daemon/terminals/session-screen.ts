@@ -1,7 +1,7 @@
 // Turns the state of a session into a screen. PURE.
 
 import { copyKeyOf, isCopierOpen } from "./open-copier.ts";
-import { sumBy } from "../domain/sum.ts";
+import { sumAll, sumBy } from "../domain/sum.ts";
 import {
   isOrdering,
   listDestinations,
@@ -55,7 +55,11 @@ function buildStateScreen(session: TerminalSession, state: State, now: number): 
         ...backgroundPrintsOf(session),
       };
     case "code":
-      return { state: "code", digits: state.digits.length };
+      return {
+        state: "code",
+        digits: state.digits.length,
+        ...(state.vouchers && { voucher: money(sumAll(Object.values(state.vouchers))) }),
+      };
     case "checking":
     case "checking-pin":
       return { state: "checking" };
@@ -321,7 +325,7 @@ function headerOf(visit: UserSession, rows: readonly Row[]): Header {
   return {
     person: visit.person.name,
     at: listDestinations(visit, rows),
-    ...defined({ visitorLanguage: visit.person.visitorLanguage }),
+    ...defined({ visitor: visit.person.guest, visitorLanguage: visit.person.visitorLanguage }),
     ...defined({
       credit: shown && creditOf(shown),
       usable,

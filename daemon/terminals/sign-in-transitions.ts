@@ -1,4 +1,5 @@
 // State transitions before a user is signed in: by card, code or login, and the PIN. Pure.
+import { defined } from "../domain/defined.ts";
 import {
   entryMs,
   type InputNamed,
@@ -72,27 +73,34 @@ export const signingInMoves: TransitionTable<
   },
   code: {
     login: startLogin,
-    key: (turn, { digits }, { key }) => {
+    key: (turn, state, { key }) => {
+      const { digits, vouchers } = state;
+      if (digits === "" && !isDigit(key)) return key === "back" ? idleState : state;
       if (key === "enter")
         return {
           name: "checking",
-          id: turn.request({ name: "sign-in-by-code", code: digits }),
+          id: turn.request({ name: "sign-in-by-code", code: digits, ...defined({ vouchers }) }),
+          ...defined({ vouchers }),
           since: turn.now,
           // The digits may turn out to be the number of a library card.
           card: digits,
         };
       const typed = key === "back" ? digits.slice(0, -1) : appendDigit(digits, key);
-      return typed === "" ? idleState : { name: "code", digits: typed, touchedAt: turn.now };
+      return typed === "" && !vouchers ? idleState : { ...state, digits: typed, touchedAt: turn.now };
     },
     tick: (turn, state) => (turn.now >= state.touchedAt + entryMs ? idleState : state),
   },
   checking: {
-    known: (turn, state, { id, person }) => {
+    known: (turn, state, { id, person, paid }) => {
       if (id !== state.id) return state;
       return person.hasPin && !state.whole
         ? { name: "pin", person, digits: "", touchedAt: turn.now }
-        : turn.open(person);
+        : turn.open(person, paid);
     },
+    voucher: (turn, state, { id, code, amount }) =>
+      id === state.id
+        ? { name: "code", digits: "", touchedAt: turn.now, vouchers: { ...state.vouchers, [code]: amount } }
+        : state,
     "walked-up": (turn, state, input) => (input.id === state.id ? openCopying(turn, input) : state),
     buyer: (turn, state, { id, person, paid }) =>
       id === state.id && state.price !== undefined ? turn.openSale(person, state.price, paid) : state,

@@ -25,7 +25,7 @@ import type {
 } from "./job-selection.ts";
 import type { ConfirmedJob, StoppedJob } from "./confirmed-job.ts";
 import type { PayerQuestion, Payers } from "./payer-choice.ts";
-import type { WalkUpEffect, WalkUpInput, WalkUpState } from "./walk-up-states.ts";
+import type { TypedVouchers, WalkUpEffect, WalkUpInput, WalkUpState } from "./walk-up-states.ts";
 
 /**
  * A keypad key: a digit, or one of the two other keys that every keypad has ("enter" and "back"), however
@@ -71,7 +71,12 @@ export type State =
   | { readonly name: "idle" }
   /** A client has asked the terminals of its queue to identify themselves (IPP Identify-Printer). */
   | { readonly name: "identify"; readonly queue: QueueName; readonly until: number }
-  | { readonly name: "code"; readonly digits: string; readonly touchedAt: number }
+  | {
+      readonly name: "code";
+      readonly digits: string;
+      readonly touchedAt: number;
+      readonly vouchers?: TypedVouchers;
+    }
   /** A sign-in is being checked. `whole`: the credentials are sufficient, so no PIN is asked for. */
   | {
       readonly name: "checking";
@@ -82,6 +87,7 @@ export type State =
       readonly card?: string;
       /** Set if the person wants to buy a card: its price. */
       readonly price?: Money;
+      readonly vouchers?: TypedVouchers;
     }
   | {
       readonly name: "pin";
@@ -287,7 +293,7 @@ export type Input =
   | { readonly name: "changed"; readonly user: UserId }
   // This and the following inputs are the results of requests (effects) that the state machine made, each
   // with its request's id.
-  | { readonly name: "known"; readonly id: number; readonly person: Person }
+  | { readonly name: "known"; readonly id: number; readonly person: Person; readonly paid?: Money }
   /** The temporary account of someone who is buying a card, and what was already paid into it. */
   | { readonly name: "buyer"; readonly id: number; readonly person: Person; readonly paid: Money }
   | { readonly name: "sold"; readonly id: number; readonly login: string; readonly credit: Money }
@@ -353,7 +359,12 @@ export type Effect =
       readonly number: string;
       readonly secret: string;
     }
-  | { readonly name: "sign-in-by-code"; readonly id: number; readonly code: string }
+  | {
+      readonly name: "sign-in-by-code";
+      readonly id: number;
+      readonly code: string;
+      readonly vouchers?: TypedVouchers;
+    }
   | {
       readonly name: "sign-in-by-login";
       readonly id: number;

@@ -121,7 +121,7 @@ export interface TerminalService {
   /** Makes one of them wait again. */
   reprint?(user: UserId, job: JobId): Promise<unknown>;
   /**
-   * Accepts coins for this user until they are signed out. Returns undefined if the terminal takes no coins.
+   * Accepts coins for this user until they are signed out. Returns undefined if the place charges nothing.
    */
   takeCoins?(
     user: UserId,

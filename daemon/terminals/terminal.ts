@@ -228,7 +228,8 @@ class TerminalShell implements TerminalHandle {
     const slot = this.#visit?.person.guest ? this.#walkUp?.coins : undefined;
     const shown = screen.state === "idle" ? { ...screen, ...this.#offers() } : screen;
     if (!slot && this.#slot && this.#walkUp?.coins && "order" in shown) return { ...shown, takesCoins: true };
-    return withWaysToPay(shown, this.#walkUp?.offer, slot);
+    const phones = slot && this.#walkUp?.takesPhones ? ({ takesPhones: true } as const) : {};
+    return withWaysToPay({ ...shown, ...phones }, this.#walkUp?.offer, slot);
   }
 
   get #visit(): UserSession | undefined {
@@ -354,7 +355,9 @@ class TerminalShell implements TerminalHandle {
       case "signed-out":
         return this.#endSignIn();
       case "begin-walk-up":
-        return this.#effects.beginWalkUp(effect.id, this.#walkUp);
+        return this.#effects.beginWalkUp(effect, this.#walkUp);
+      case "sign-in-by-code":
+        return this.#effects.checkCode(effect, this.#walkUp);
       case "settle-visit":
         return void this.#settleVisit(effect);
       case "copy-for":

@@ -118,7 +118,10 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
         ...idleLines(screen, viewer),
       ];
     case "code":
-      return text(say(language, "screen.code", { dots: dots(screen.digits) }));
+      return [
+        ...walkUpLines(screen, viewer),
+        ...text(say(language, "screen.code", { dots: dots(screen.digits) })),
+      ];
     case "checking":
       return text(say(language, "screen.checking"));
     case "pin":

@@ -77,11 +77,12 @@ export class Transition {
   }
 
   /** Starts a user's session after a successful sign-in, and fetches their jobs. */
-  open(person: Person): State {
+  open(person: Person, paid?: Money): State {
     this.emit({ name: "signed-in", user: person.id });
+    const coins = paid && person.guest ? { coins: { amount: paid, returnable: false } } : {};
     return this.fetch({
       name: "opening",
-      visit: newUserSession(person, this.now),
+      visit: { ...newUserSession(person, this.now), ...coins },
       since: this.now,
       automatic: person.release !== "manual",
     });

@@ -78,6 +78,7 @@ function bodyPages(screen: Screen, viewer: Viewer): TwoLines[] {
     case "identify":
       return [[say(language, "pad.identify"), screen.queue], ...backgroundPrintPages(screen.behind, viewer)];
     case "code":
+      if (screen.voucher && screen.digits === 0) return walkUpPages(screen, viewer);
       return [[say(language, "pad.code", { dots: digitDots(screen.digits) }), say(language, "pad.entry")]];
     case "checking":
       return [[say(language, "pad.checking.1"), say(language, "pad.checking.2")]];

@@ -23,8 +23,15 @@ export interface WalkUpService {
   readonly isSuspended: boolean;
   /** Undefined unless a coin slot works. */
   readonly coins: CoinValues | undefined;
+  readonly takesPhones: boolean;
+  /** Returns what a typed code is worth as change, or undefined if it is no voucher's. */
+  valueVoucher(code: string): Money | Refusal | undefined;
+  /** Adds the vouchers with these codes to somebody's credit, and resolves to their sum. */
+  redeem(user: UserId, vouchers: readonly string[]): Promise<Money | Refusal>;
   /** Begins the terminal's visit, or finds it again. `isEnding` says that its change was interrupted. */
-  begin(): Promise<{ readonly user: User; readonly paid: Money; readonly isEnding: boolean } | Refusal>;
+  begin(
+    vouchers: readonly string[],
+  ): Promise<{ readonly user: User; readonly paid: Money; readonly isEnding: boolean } | Refusal>;
   /** Closes the idle slot for somebody who signs in. Returns false if a visitor's coin came first. */
   yieldToSignIn(): boolean;
   /** Charges a person's counted pages, so that their credit is exact. Never rejects. */

@@ -12,7 +12,8 @@ export function buildWalkUpScreen(state: WalkUpState, header: Header): Screen {
     return {
       state: "receipt",
       seconds: receiptMsFor(state) / 1000,
-      ...defined({ ending: state.ending, visitorLanguage: header.visitorLanguage }),
+      ...defined({ ending: state.ending, usedCopier: state.usedCopier }),
+      ...defined({ visitor: header.visitor, visitorLanguage: header.visitorLanguage }),
       person: header.person,
     };
   if (state.card) return { state: "paying", amount: state.card.amount, forCopies: true, ...header };
@@ -37,6 +38,7 @@ export function withWaysToPay(
 ): Screen {
   if (screen.state === "countdown") return { ...screen, under: withWaysToPay(screen.under, offer, slot) };
   if (screen.state === "idle") return { ...screen, ...defined({ photocopy: offer }) };
+  if (screen.state === "code" && screen.voucher && offer) return { ...screen, copies: true };
   if (screen.state !== "copying" || !offer) return slot && "person" in screen ? { ...screen, slot } : screen;
   const isShort = screen.left < (offer.runsOn + 1) * Math.max(offer.mono, offer.color ?? 0);
   const cardAmounts = offer.cards && isShort ? listCardAmounts(offer).filter((amount) => amount > 0) : [];
@@ -55,7 +57,8 @@ export function interpretKey(
 ): readonly Input[] {
   if (key === "enter" && screen.state === "idle" && screen.sellsCards !== undefined)
     return [{ name: "buy-card", price: screen.sellsCards }];
-  if (key === "enter" && offer && state.name === "idle") return [{ name: "photocopy" }];
+  if (key === "enter" && offer && (state.name === "idle" || (state.name === "code" && state.digits === "")))
+    return [{ name: "photocopy" }];
   if (key === "enter" && offer && state.name === "code" && state.digits === "0")
     return [{ name: "key", key: "back" }, { name: "photocopy" }];
   const amount = screen.state === "copying" ? screen.cardAmounts[Number(key) - 1] : undefined;

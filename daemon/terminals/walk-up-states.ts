@@ -4,6 +4,9 @@ import type { Money } from "../domain/money/money.ts";
 import type { CopyOffer, VisitEnding } from "../domain/printers/copy-offer.ts";
 import type { Person, UserSession } from "./job-selection.ts";
 
+/** The vouchers that were typed so far, by their codes. They stay unspent until the copier or a list opens. */
+export type TypedVouchers = Readonly<Record<string, Money>>;
+
 export type WalkUpState =
   /** `card` is set while the bank card reader waits, and `declined` after it has refused. */
   | {
@@ -19,6 +22,7 @@ export type WalkUpState =
       readonly id: number;
       readonly since: number;
       readonly ending?: VisitEnding;
+      readonly usedCopier?: true;
     };
 
 export type WalkUpInput =
@@ -31,13 +35,14 @@ export type WalkUpInput =
       readonly paid: Money;
       readonly isEnding: boolean;
     }
+  | { readonly name: "voucher"; readonly id: number; readonly code: string; readonly amount: Money }
   | { readonly name: "card-amount"; readonly amount: Money }
   /** An unspent payment goes back to its bank card, so it no longer counts towards the change. */
   | { readonly name: "card-reverted"; readonly user: UserId; readonly amount: Money }
   | { readonly name: "settled"; readonly id: number; readonly ending: VisitEnding };
 
 export type WalkUpEffect =
-  | { readonly name: "begin-walk-up"; readonly id: number }
+  | { readonly name: "begin-walk-up"; readonly id: number; readonly vouchers?: TypedVouchers }
   | { readonly name: "settle-visit"; readonly id: number; readonly user: UserId; readonly paid: Money };
 
 export type WalkUpScreen =
@@ -52,4 +57,9 @@ export type WalkUpScreen =
       readonly cardAmounts: readonly Money[];
       readonly declined?: true;
     }
-  | { readonly state: "receipt"; readonly ending?: VisitEnding; readonly seconds: number };
+  | {
+      readonly state: "receipt";
+      readonly ending?: VisitEnding;
+      readonly seconds: number;
+      readonly usedCopier?: true;
+    };

@@ -19,7 +19,7 @@ import { priceText, type Viewer } from "./viewer.ts";
 
 /** A sentence, or a label with its value. */
 type Item = string | TwoLines;
-type DrawnScreen = ScreenOf<"idle" | "copying" | "receipt">;
+type DrawnScreen = ScreenOf<"idle" | "code" | "copying" | "receipt">;
 
 export const wordingOf = (viewer: Viewer): CopierWording => ({
   language: viewer.language,
@@ -47,6 +47,7 @@ const mayLeave = (screen: DrawnScreen): boolean =>
 function listItems(screen: DrawnScreen, viewer: Viewer): Item[] {
   const words = wordingOf(viewer);
   if (screen.state === "idle") return idleItems(screen, words);
+  if (screen.state === "code") return voucherItems(screen, words);
   if (screen.state === "copying") return copyingItems(screen, words);
   return screen.ending ? endingItems(screen.ending, words) : [say(viewer.language, "screen.change")];
 }
@@ -62,6 +63,12 @@ function idleItems({ photocopy: offer, sellsCards }: ScreenOf<"idle">, words: Co
     [`${keys} ${words.say("photocopy.title")}`, words.money(offer.mono)],
     ...(offer.coins ? listTerms(words, offer) : []),
   ];
+}
+
+function voucherItems({ voucher, copies, digits }: ScreenOf<"code">, { say, money }: CopyWording): Item[] {
+  if (!voucher || digits > 0) return [];
+  const worth = say("photocopy.voucher", { amount: money(voucher) });
+  return [copies ? [worth, `# ${say("photocopy.title")}`] : worth, say("photocopy.voucher.print")];
 }
 
 function copyingItems(screen: ScreenOf<"copying">, words: CopierWording): Item[] {

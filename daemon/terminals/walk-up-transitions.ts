@@ -1,5 +1,6 @@
 // State transitions for somebody who photocopies without an account: they pay, copy, and leave with change and a
 // receipt. Pure.
+import { defined } from "../domain/defined.ts";
 import { zero } from "../domain/money/money.ts";
 import type { VisitEnding } from "../domain/printers/copy-offer.ts";
 import { toReceiptState, withPayment } from "./coin-change-transitions.ts";
@@ -45,9 +46,14 @@ export const isSigningIn = (state: State): boolean =>
 export function startCopying(turn: Transition, state: State, { person }: InputNamed<"photocopy">): State {
   const current = state.name === "countdown" ? state.under : state;
   const isFree = ["idle", "identify", "message"].includes(state.name);
+  const vouchers = state.name === "code" ? state.vouchers : undefined;
   if (!person)
     return isFree || isTyping(state)
-      ? { name: "checking", id: turn.request({ name: "begin-walk-up" }), since: turn.now }
+      ? {
+          name: "checking",
+          id: turn.request({ name: "begin-walk-up", ...defined({ vouchers }) }),
+          since: turn.now,
+        }
       : state;
   if (current.name === "copying" && !hasBegun(current)) turn.leave(current);
   else if (!isFree) return state;

@@ -118,7 +118,7 @@ test("a visitor pays for and prints four pages with a six-digit code, and no dat
 
   await page.getByText(fill("fr", "visit.left", { amount: "0,10 €" })).waitFor();
   await page.getByRole("button", { name: say("fr", "visit.left.keep") }).click();
-  await page.getByText(/[A-Z2-9]{4}-[A-Z2-9]{4}-[A-Z2-9]{4}/).waitFor();
+  await page.getByText(/^\d{4}-\d{4}-\d{4}$/).waitFor();
   await picture("visit-rest");
   await accessible();
 

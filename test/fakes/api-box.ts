@@ -431,7 +431,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
     paymentDevices: noPaymentDevices,
     printers: createFakePrinters(fake, moved, accounting, clock),
     ...stubSiteServices(clock),
-    walkUps: { at: () => undefined },
+    walkUps: { at: () => undefined, listOffering: () => [] },
     terminals: createFakeTerminals(fake.typed, accounting),
     status: () => ({
       box,

@@ -32,11 +32,12 @@ interface AmountDueProps {
   readonly missing: NonNullable<Order["missing"]>;
   readonly credit: number;
   readonly slot: NonNullable<SessionState["slot"]>;
+  readonly takesPhones: true | undefined;
   /** The button that pays by bank card. */
   readonly children: ReactNode;
 }
 
-export function AmountDue({ missing, credit, slot, children }: AmountDueProps) {
+export function AmountDue({ missing, credit, slot, takesPhones, children }: AmountDueProps) {
   const wording = useWording();
   const { say, money } = wording;
   return (
@@ -44,13 +45,14 @@ export function AmountDue({ missing, credit, slot, children }: AmountDueProps) {
       <div className={look.said}>
         <p className={look.sum}>{say("photocopy.insert", { amount: money(missing) })}</p>
         <ShareBar part={credit} whole={credit + missing} />
-        <p className={css.text}>
+        <p className={`${css.text} ${look.roomy}`}>
           {say("photocopy.paid-of", { paid: money(credit), total: money(credit + missing) })}
         </p>
+        <p className={css.text}>{say(takesPhones ? "photocopy.elsewhere.phone" : "photocopy.elsewhere")}</p>
       </div>
       <div className={look.plate}>
         <p>{changeSentence(wording, { mono: missing, coins: slot })}</p>
-        {children || <p className={`${css.text} ${look.roomy}`}>{say("photocopy.elsewhere")}</p>}
+        {children}
       </div>
     </div>
   );

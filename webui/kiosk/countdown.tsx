@@ -14,7 +14,7 @@ import { sanitizeText, useWording } from "./wording.ts";
 function useName(screen: KioskScreen): string {
   const { say } = useWording();
   if (!("person" in screen) || screen.state === "copying") return "";
-  return screen.visitorLanguage ? say("visit.name") : sanitizeText(screen.person);
+  return screen.visitor ? say("visit.name") : sanitizeText(screen.person);
 }
 
 /** Takes the place of a screen that nobody has touched for a while. */

@@ -58,12 +58,9 @@ export function KioskHeader({
 type SignedInScreen = Extract<KioskScreen, { readonly person: string }>;
 
 function UserSummary({
-  screen: { person, credit, debt, coins, copied, order, visitorLanguage },
+  screen: { person, credit, debt, coins, copied, order, visitor },
 }: {
-  readonly screen: Pick<
-    SignedInScreen,
-    "person" | "credit" | "debt" | "coins" | "order" | "visitorLanguage"
-  > & {
+  readonly screen: Pick<SignedInScreen, "person" | "credit" | "debt" | "coins" | "order" | "visitor"> & {
     readonly copied?: SignedInScreen["copied"] | undefined;
   };
 }) {
@@ -72,7 +69,7 @@ function UserSummary({
   return (
     <>
       <span className={head.who} dir="auto">
-        {visitorLanguage ? say("visit.name") : sanitizeText(person)}
+        {visitor ? say("visit.name") : sanitizeText(person)}
       </span>
       {budget && <Budget {...budget} />}
       {!budget && (credit !== undefined || debt || coins || copied) && (

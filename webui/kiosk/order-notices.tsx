@@ -53,7 +53,7 @@ export function OrderNotices({ screen, remarks = [], showRemedies }: OrderNotice
   const hasRoom = screen.state === "list" && screen.jobs === 1 && warnings.length === 1;
   if (slot && order?.missing && hasRoom)
     return (
-      <AmountDue missing={order.missing} credit={credit} slot={slot}>
+      <AmountDue missing={order.missing} credit={credit} slot={slot} takesPhones={screen.takesPhones}>
         {cards && <NextStep order={order} takesCards showRemedies={showRemedies} />}
       </AmountDue>
     );

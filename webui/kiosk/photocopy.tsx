@@ -92,7 +92,6 @@ function WaysToPay({ screen, offer }: CopyingProps & { readonly offer: Offer }) 
       <>
         <h2 className={look.name}>{say("photocopy.phone")}</h2>
         <QrCode className={phone.code} text={offer.phone} label={say("photocopy.phone")} />
-        <p className={`${css.text} ${look.roomy}`}>{say("photocopy.phone.hint")}</p>
       </>
     ),
   }).filter(([, way]) => way);

@@ -10,12 +10,16 @@ import type { ScreenOf } from "./screens.ts";
 import look from "./walk-up.module.css";
 import { useWording } from "./wording.ts";
 
-export function ReceiptScreen({ screen: { ending, seconds } }: { readonly screen: ScreenOf<"receipt"> }) {
+export function ReceiptScreen({
+  screen: { ending, seconds, usedCopier },
+}: {
+  readonly screen: ScreenOf<"receipt">;
+}) {
   const { say } = useWording();
   return (
     <>
       {ending?.receipt ? (
-        <Receipt receipt={ending.receipt} kept={ending.kept} />
+        <Receipt receipt={ending.receipt} kept={ending.kept} usedCopier={usedCopier} />
       ) : (
         <ScreenBody center>
           {!ending && <Spinner />}
@@ -31,9 +35,14 @@ export function ReceiptScreen({ screen: { ending, seconds } }: { readonly screen
 interface ReceiptProps {
   readonly receipt: NonNullable<NonNullable<ScreenOf<"receipt">["ending"]>["receipt"]>;
   readonly kept: number | undefined;
+  readonly usedCopier: true | undefined;
 }
 
-function Receipt({ receipt: { number, pages, total, returned, voucher, link }, kept }: ReceiptProps) {
+function Receipt({
+  receipt: { number, pages, total, returned, voucher, link },
+  kept,
+  usedCopier,
+}: ReceiptProps) {
   const { say, money } = useWording();
   return (
     <div className={look.columns}>
@@ -48,7 +57,9 @@ function Receipt({ receipt: { number, pages, total, returned, voucher, link }, k
           </div>
         )}
         {kept !== undefined && <p>{say("photocopy.kept", { amount: money(kept) })}</p>}
-        {pages > 0 && <p className={voucher || kept ? look.roomy : undefined}>{say("photocopy.original")}</p>}
+        {usedCopier && pages > 0 && (
+          <p className={voucher || kept ? look.roomy : undefined}>{say("photocopy.original")}</p>
+        )}
       </div>
       <section className={look.plate}>
         <h2 className={look.name}>{say("photocopy.receipt", { number: String(number) })}</h2>

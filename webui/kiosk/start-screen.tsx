@@ -90,7 +90,7 @@ export function SignInScreen({ screen, portal, ...ways }: PromptProps & { readon
       </div>
       <Keypad
         disabled={state === "checking"}
-        goesBack={state === "pin"}
+        goesBack={state === "pin" || state === "code"}
         begun={(state === "code" || state === "pin") && screen.digits > 0}
       />
     </div>
@@ -111,6 +111,8 @@ function SignInPrompt({ screen, ...ways }: PromptProps) {
         />
       );
     case "code":
+      if (screen.voucher && screen.digits === 0)
+        return <TypedVoucher amount={screen.voucher} copies={screen.copies} />;
       return <DigitEntry title={say("kiosk.code")} digits={screen.digits} />;
     case "pin":
       return <DigitEntry title={say("kiosk.pin")} digits={screen.digits} problem={screen.problem} />;
@@ -145,6 +147,17 @@ function CodeInvitation({ libraryCards }: Pick<PromptProps, "libraryCards">) {
     <div className={door.said}>
       <h1 className={css.title}>{say("photocopy.type-code")}</h1>
       {libraryCards && <p className={css.text}>{say("photocopy.have-code.or-card")}</p>}
+    </div>
+  );
+}
+
+function TypedVoucher({ amount, copies }: { readonly amount: number; readonly copies: true | undefined }) {
+  const { say, money } = useWording();
+  return (
+    <div className={door.said}>
+      <h1 className={css.title}>{say("photocopy.voucher", { amount: money(amount) })}</h1>
+      <p className={css.text}>{say("photocopy.voucher.print")}</p>
+      {copies && <KeyButton keys="#" icon={IconArrowRight} label={say("photocopy.title")} />}
     </div>
   );
 }

@@ -32,17 +32,15 @@ export function VisitPayment({ missing }: { readonly missing: number }) {
     <Stack gap="sm">
       {isAwaited && <SuccessAlert>{say("pay.thanks")}</SuccessAlert>}
       {!isAwaited &&
-        ways.map(({ contract, title, least: providerMinimum }) => {
+        ways.map(({ contract, title, least: providerMinimum, refunds }) => {
           const amount = Math.max(missing, providerMinimum);
           return (
-            <Button
-              key={contract}
-              size="lg"
-              loading={pay.isPending}
-              onClick={() => pay.mutate({ contract, amount })}
-            >
-              {`${say("visit.pay", { amount: money(amount) })}${ways.length > 1 ? ` · ${title}` : ""}`}
-            </Button>
+            <Stack key={contract} gap={4}>
+              <Button size="lg" loading={pay.isPending} onClick={() => pay.mutate({ contract, amount })}>
+                {`${say("visit.pay", { amount: money(amount) })}${ways.length > 1 ? ` · ${title}` : ""}`}
+              </Button>
+              <Text size="sm">{say(refunds ? "visit.rest.card" : "visit.rest.voucher")}</Text>
+            </Stack>
           );
         })}
       {ways.length > 0 && minPayment > missing && (

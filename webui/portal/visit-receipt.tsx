@@ -42,6 +42,7 @@ function Receipt({ receipt }: { readonly receipt: ReceiptView }) {
       amount,
     })),
     ...(returned > 0 ? [{ label: say("photocopy.returned"), amount: returned }] : []),
+    ...(visit?.refunded ? [{ label: say("visit.receipt.refunded"), amount: visit.refunded }] : []),
     ...(visit && !visit.ended && visit.left > 0
       ? [{ label: say("photocopy.rest"), amount: visit.left }]
       : []),

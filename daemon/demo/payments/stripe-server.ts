@@ -115,6 +115,16 @@ function checkSession(
     : undefined;
 }
 
+function refundCharge(form: URLSearchParams, { payments }: ProviderServer): ProviderResponse {
+  const payment = payments.find((each) => stripeId("ch", each) === form.get("charge"));
+  if (!payment) return notFound(form.get("charge") ?? "");
+  const cents = Number(form.get("amount"));
+  const left = payment.cents - Number(chargeObject(payment)["amount_refunded"]);
+  if (!Number.isInteger(cents) || cents < 1 || cents > left) return failure(400, "Invalid refund amount");
+  payment.refunds = [...(payment.refunds ?? []), { cents, status: "succeeded" }];
+  return json(refundObjects(payment)[0] ?? {});
+}
+
 /** Handles Stripe API requests in memory, without a socket. */
 export class StripeApi implements StripeAccount {
   readonly endpoints: StripeAccount["endpoints"] = [];
@@ -145,6 +155,7 @@ export class StripeApi implements StripeAccount {
   #write(path: string, body: string, server: ProviderServer): ProviderResponse {
     if (path === "/v1/checkout/sessions")
       return this.#createSession(Object.fromEntries(new URLSearchParams(body)), server);
+    if (path === "/v1/refunds") return refundCharge(new URLSearchParams(body), server);
     const payment = server.payments.find(
       ({ reference }) => path === `/v1/checkout/sessions/${reference}/expire`,
     );

@@ -320,6 +320,8 @@ export const excessCashOf = ({ mostHeld }: Till, { held }: TillState): Money =>
 /** Till names are kept short because they are printed on receipts. */
 const maxTillNameLength = 32;
 
+export const terminalTillPrefix = "coins-";
+
 /** The name of the till shared by a terminal's payment devices. */
 export const tillOf = (terminal: TerminalName): TillName =>
-  `coins-${terminal}`.slice(0, maxTillNameLength) as TillName;
+  `${terminalTillPrefix}${terminal}`.slice(0, maxTillNameLength) as TillName;

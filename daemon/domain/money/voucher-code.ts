@@ -8,6 +8,12 @@ const codeLength = 12;
 export const createVoucherCode = (random: Uint8Array): string =>
   Array.from(random.subarray(0, codeLength), (byte) => alphabet[byte % alphabet.length]).join("");
 
+/** Builds a code of digits, which a keypad can type. Its 39 bits need a limit on wrong attempts. */
+export const createDigitCode = (random: Uint8Array): string =>
+  Array.from(random.subarray(0, codeLength), (byte) => byte % 10).join("");
+
+export const isDigitCode = (code: string): boolean => code.length === codeLength && /^\d+$/.test(code);
+
 /** Formats a code for printing, as `ABCD-EFGH-JKLM`. */
 export const formatVoucherCode = (code: string): string => code.match(/.{1,4}/g)?.join("-") ?? code;
 

@@ -1,6 +1,8 @@
 // Vouchers: cards with a code that add credit once.
 import type { RoleScope } from "../people/user.ts";
+import { type Refusal, refuse } from "../refusal.ts";
 import type { Money } from "./money.ts";
+import { terminalTillPrefix } from "./till.ts";
 
 /** An offered voucher's credit ends with the school year in which it is redeemed, in the time zone `zone`. */
 export type VoucherCredit =
@@ -40,7 +42,23 @@ export interface Voucher {
 
 /** Prefix of the id of the monthly batch whose vouchers hold the credit that visitors left unspent. */
 export const visitBatchPrefix = "visits-";
+/** Ends the id of such a batch if that credit came from prepaid cards. */
+export const prepaidBatchSuffix = "-prepaid";
 /** Maximum vouchers per batch; more would be too many sheets to cut by hand. */
 export const maxVouchersPerBatch = 5_000;
 /** Maximum vouchers added by one command; each is a key in its transaction. */
 export const maxVouchersPerCommand = 200;
+
+/** Says whether a batch holds change: money that a terminal or a visitor's page still owes. Only that becomes cash. */
+export const isChangeBatch = (id: string): boolean =>
+  id.startsWith(terminalTillPrefix) || (id.startsWith(visitBatchPrefix) && !id.endsWith(prepaidBatchSuffix));
+
+/** Change cannot be canceled. Earlier releases allowed it, and went on giving change from the canceled batch. */
+export const isBatchEnded = ({ id, ended }: VoucherBatch): boolean => ended === true && !isChangeBatch(id);
+
+/** Refuses a voucher that is used, canceled or expired. */
+export function refuseIfSpent(voucher: Voucher, batch: VoucherBatch, now: number): Refusal | undefined {
+  if (voucher.usedAt !== undefined) return refuse("voucher-used", { at: voucher.usedAt });
+  const { endsAt = batch.endsAt ?? Infinity } = voucher;
+  return isBatchEnded(batch) || now >= endsAt ? refuse("voucher-over") : undefined;
+}

@@ -7,7 +7,7 @@ import type { Core } from "../../core.ts";
 import { errorMessage } from "../../domain/error-message.ts";
 import { type ContractName, type PaymentId, paymentId, type UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
+import { type Money, money } from "../../domain/money/money.ts";
 import {
   isPaymentOver,
   type Payment,
@@ -15,8 +15,10 @@ import {
   paymentPollIntervalMs,
 } from "../../domain/money/payment.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
-import { dayMs, hourMs } from "../../domain/time-units.ts";
+import { dayMs, hourMs, minuteMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/people/user.ts";
+import { inTurns } from "../../runtime/event-loop.ts";
+import { spendableChangeFrom } from "../../state/feature-levels.ts";
 import { runEvery } from "../../runtime/periodic-tasks.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
@@ -115,6 +117,9 @@ const minReuseMs = 2 * 60_000;
 const maxConcurrentRequests = 8;
 /** Payments that ended without credit are still polled once a day for this long. */
 const recheckEndedMs = 3 * dayMs;
+/** After this many refunds that the provider did not carry out, a rest is left to the desk. */
+const maxFailedRefunds = 3;
+const maxPaymentsOfVisit = 20;
 const dailyMs = 20 * hourMs;
 /**
  * If the provider still fails to give an open payment's status this long after the payment's deadline, the
@@ -165,6 +170,7 @@ export class OnlinePayments {
     const tasks = [
       runEvery(pollIntervalMs, "work off payment notifications", () => this.workOff(), this.#parts),
       runEvery(pollIntervalMs, "ask payment providers", () => this.pollDuePayments(), this.#parts),
+      runEvery(5 * minuteMs, "refund the rests of visits", () => this.refundRests(), this.#parts),
       runEvery(hourMs, "review payments", () => this.review(), this.#parts),
     ];
     const stop = async (): Promise<void> => {
@@ -257,6 +263,47 @@ export class OnlinePayments {
       if (payment.reference === undefined && isPaymentOver(payment, now))
         await this.#bookkeeper.change(payment, { state: "canceled" });
     await this.#pollAll(due.filter(({ reference }) => reference !== undefined));
+  }
+
+  /** Says whether what a visitor leaves of a payment under this contract goes back to their card. */
+  refunds(contract: ContractName): boolean {
+    const { accounting } = this.#parts;
+    const provider = findPaymentProvider(
+      accounting.query({ name: "payment-contract", contract })?.provider ?? "",
+    );
+    return provider?.refund !== undefined && accounting.query({ name: "level" }) >= spendableChangeFrom;
+  }
+
+  /** Refunds what ended visits have left of their payments, the latest payment first. */
+  async refundRests(): Promise<void> {
+    const { accounting } = this.#parts;
+    if (this.#isObserver()) return;
+    const restOf = (user: UserId): number => accounting.query({ name: "user-credit", user })?.own ?? 0;
+    for await (const user of inTurns(accounting.query({ name: "visitor-ids" }))) {
+      if (this.#isStopped) return;
+      if (!accounting.query({ name: "user", id: user })?.closed || restOf(user) <= 0) continue;
+      for (const payment of this.records.listOf(user, maxPaymentsOfVisit))
+        await this.#refundRest(payment, restOf(user));
+    }
+  }
+
+  async #refundRest(payment: Payment, rest: number): Promise<void> {
+    const { id, contract, state, mode, reference, reversed = 0, reinstatements = 0 } = payment;
+    const isRefundable = state === "paid" && mode === "live" && reinstatements < maxFailedRefunds;
+    if (!isRefundable || !reference || !this.refunds(contract)) return;
+    const open = this.#openContract(contract);
+    if (isRefusal(open)) return;
+    const most = Math.min(rest, payment.amount - reversed);
+    const amount = money(most - (most % open.provider.step(this.#parts.config.currency, mode)));
+    if (amount <= 0) return;
+    const refusal = await this.#bookkeeper.refund(payment, amount, (total) =>
+      this.#call(
+        contract,
+        async () => void (await open.provider.refund?.(this.#tools, open.account, { id, reference }, total)),
+      ),
+    );
+    if (refusal)
+      this.#parts.log.warn("a visitor's rest was not refunded", { payment: id, refused: refusal.refused });
   }
 
   /** Checks whether providers have reversed credited payments, and cleans up old records. */

@@ -100,6 +100,33 @@ export class Bookkeeper {
   }
 
   /**
+   * Sends a part of a payment back. It is debited first, so that it cannot also become a voucher. If the provider does
+   * not refund it, its report gives the credit back: now, or at the payment's next review.
+   */
+  async refund(payment: Payment, amount: Money, askProvider: (total: Money) => RecordResult): RecordResult {
+    const { accounting, fetchReport } = this.#parts;
+    const { id, user, reversed = 0, reinstatements } = payment;
+    const report = await fetchReport(payment);
+    if (isRefusal(report)) return report;
+    if (report.reversed !== reversed) return this.#record(payment, report, "question");
+    const total = money(reversed + amount);
+    const debit = await accounting.execute({
+      name: "reverse-payment",
+      by: this.#by,
+      id: reversalCommandId(id, total, reinstatements),
+      payment: id,
+      user,
+      total,
+      reason: this.#reasonFor(payment),
+      isRest: true,
+    });
+    if (isRefusal(debit)) return debit;
+    const refusal = await askProvider(total);
+    if (refusal) await this.refreshPayment({ ...payment, reversed: total });
+    return refusal;
+  }
+
+  /**
    * Records a payment status that the provider reported without being asked, whether or not Quoin knows that
    * payment.
    */

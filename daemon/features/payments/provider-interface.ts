@@ -151,6 +151,16 @@ export interface PaymentProvider {
    * identifying text.
    */
   test(tools: ProviderTools, credentials: ProviderCredentials): Promise<string>;
+  /**
+   * Refunds a payment until `total` has gone back in all, so that a repeat refunds nothing. Absent if the provider
+   * cannot refund a part of a payment on its day.
+   */
+  refund?(
+    tools: ProviderTools,
+    credentials: ProviderCredentials,
+    payment: StartedPayment,
+    total: Money,
+  ): Promise<void>;
   /** Cancels an unpaid checkout. Absent if the provider does not support that. */
   cancel?(tools: ProviderTools, credentials: ProviderCredentials, payment: StartedPayment): Promise<void>;
   /**

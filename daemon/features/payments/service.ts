@@ -5,7 +5,10 @@ import type { NetworkService } from "../network/index.ts";
 import type { OnlinePayments } from "./online-payments.ts";
 
 export interface PaymentsService extends Pick<NetworkService, "certificates" | "addresses"> {
-  readonly payments: Pick<OnlinePayments, "offers" | "failure" | "act" | "receive" | "records" | "backlog">;
+  readonly payments: Pick<
+    OnlinePayments,
+    "offers" | "failure" | "act" | "receive" | "records" | "refunds" | "backlog"
+  >;
 }
 
 export type PaymentsContext = Core & PaymentsService;

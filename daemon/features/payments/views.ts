@@ -139,6 +139,7 @@ export const offerViews = (
               least: minAmount,
               amounts: offeredAmounts(amounts, minAmount),
               trial: mode !== "live",
+              ...(me.visit !== undefined && context.payments.refunds(name) ? { refunds: true as const } : {}),
             },
           ]
         : [];

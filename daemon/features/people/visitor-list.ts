@@ -8,9 +8,7 @@ import { type ListQuery, paginateRows } from "../../http/lists.ts";
 import { filterInTurns, finishInTurns, flatMapInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import type { VisitorView } from "./routes/visits.ts";
 import type { PeopleContext } from "./service.ts";
-
-/** More than a visit can have, at one row for each coin and each run of copies. */
-const maxRows = 10_000;
+import { maxVisitRows } from "./visit-voucher.ts";
 
 export async function listVisitors(
   context: PeopleContext,
@@ -43,7 +41,7 @@ export function describeVisit(
   { accounting, books }: PeopleContext,
   { id, login, closed, closedAt, endsAt = 0 }: User,
 ): Omit<VisitorView, "left"> {
-  const rows = books.statement(userAccount(id), { limit: maxRows });
+  const rows = books.statement(userAccount(id), { limit: maxVisitRows });
   const sales = rows.filter(({ kind }) => kind === "charge" || kind === "refund");
   return {
     id,

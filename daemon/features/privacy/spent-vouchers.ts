@@ -1,7 +1,7 @@
 // Removes batches of vouchers that have been of no use for a year. The ledger keeps what was redeemed.
 import type { BoxAccounting } from "../../accounting.ts";
 import { daysAgo } from "../../domain/people/personal-data-retention.ts";
-import { type VoucherBatch, visitBatchPrefix } from "../../domain/money/voucher.ts";
+import { isBatchEnded, type VoucherBatch, visitBatchPrefix } from "../../domain/money/voucher.ts";
 import type { Clock } from "../../runtime/clock.ts";
 
 interface SpentVoucherParts {
@@ -28,7 +28,7 @@ export async function removeSpentVouchers({ accounting, clock }: SpentVoucherPar
   for await (const voucher of accounting.walk("/q/voucher/")) {
     const batch = spent.get(voucher.batch);
     if (!batch) continue;
-    const endedAt = voucher.usedAt ?? (batch.ended ? batch.madeAt : (voucher.endsAt ?? batch.endsAt));
+    const endedAt = voucher.usedAt ?? (isBatchEnded(batch) ? batch.madeAt : (voucher.endsAt ?? batch.endsAt));
     if (endedAt === undefined || endedAt >= cutoff) spent.delete(batch.id);
   }
   if (spent.size === 0) return;

@@ -42,6 +42,8 @@ export interface SignIn {
   /** Signs in by card and PIN or password. An unknown card is answered like a wrong secret. */
   byCardAndSecret(number: string, secret: string, terminal: string): Promise<User | Refusal>;
   byCode(code: string, terminal: string): Promise<User | Refusal>;
+  /** Refuses while too many wrong codes were typed at this terminal or box. */
+  refuseIfCodesLocked(terminal: string): Refusal | undefined;
   checkPin(user: User, pin: string, terminal: string): Promise<User | Refusal>;
   /** Says whether a number that is nobody's card or code may be a library card's, for {@link byCardAndSecret}. */
   mayBeBarcode(number: string): boolean;
@@ -188,6 +190,14 @@ class CredentialCheck implements SignIn {
       return isLongEnough ? user : undefined;
     });
     return isRefusal(found) ? found : this.#completeUnlessPin(found, description);
+  }
+
+  refuseIfCodesLocked(place: string): Refusal | undefined {
+    return this.#tries.refuseIfLocked(this.#countsOfReader(place), {
+      way: "terminal",
+      proof: "voucher",
+      place,
+    });
   }
 
   async checkPin(user: User, pin: string, place: string): Promise<User | Refusal> {

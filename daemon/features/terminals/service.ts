@@ -19,7 +19,7 @@ export interface TerminalsService
   /** The way to the devices of the other boxes. Absent at a box that works alone. */
   readonly deviceBoxes?: Pick<ClusterAccess, "peers" | "voters" | "neighbours"> | undefined;
   readonly visits: Visits;
-  readonly walkUps: Pick<WalkUpPoints, "at">;
+  readonly walkUps: Pick<WalkUpPoints, "at" | "listOffering">;
   /** Absent unless the settings enable simulated devices. */
   readonly simulation?: Simulation;
   readonly paymentDevices: Pick<PaymentDevices, "addTill" | "coinAcceptorAt" | "tryCoin">;

@@ -3,9 +3,12 @@
 import { defined } from "../../domain/defined.ts";
 import { takeBackCommandId } from "../../domain/ids.ts";
 import { isRefusal } from "../../domain/refusal.ts";
+import { zero } from "../../domain/money/money.ts";
 import { noAmounts } from "../../domain/money/till.ts";
 import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Handlers } from "../../http/handler.ts";
+import { findVoucher } from "../vouchers/index.ts";
+import { describeVoucher, takeVoucher, type TillsContext } from "./change-vouchers.ts";
 import { findPayers } from "./payer-search.ts";
 import { findReceipts, handOutReceipt } from "./receipt-delivery.ts";
 import type { routes } from "./routes.ts";
@@ -14,7 +17,7 @@ import { closeTill, saveTill } from "./till-changes.ts";
 import { listTillLines } from "./till-lines.ts";
 import { buildTillView, findTillView, tillTitleOf, toTillResponse } from "./views.ts";
 
-export const handlers: Handlers<typeof routes> = {
+export const handlers: Handlers<typeof routes, TillsContext> = {
   "GET /api/v1/tills": (core) => ({
     tills: core.accounting
       .query({ name: "tills" })
@@ -29,7 +32,10 @@ export const handlers: Handlers<typeof routes> = {
   "DELETE /api/v1/tills/{till}": (core, { params, by }) =>
     core.accounting.execute({ name: "remove-till", by, till: params.till }),
 
-  "GET /api/v1/tills/{till}/people": (core, { query }) => findPayers(core, query.search),
+  "GET /api/v1/tills/{till}/people": (context, { query: { search } }) => ({
+    ...findPayers(context, search),
+    ...defined({ voucher: describeVoucher(context, search) }),
+  }),
 
   "POST /api/v1/tills/{till}/opening": async (core, { params, body, by, id }) =>
     toTillResponse(
@@ -85,6 +91,11 @@ export const handlers: Handlers<typeof routes> = {
           reason,
         });
       }),
+  },
+
+  "POST /api/v1/tills/{till}/vouchers": {
+    amount: (core, { body }) => findVoucher(core, body.code)?.voucher.amount ?? zero,
+    handle: takeVoucher,
   },
 
   "POST /api/v1/tills/{till}/deposits": async (core, { params, body, by, id }) =>

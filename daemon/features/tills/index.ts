@@ -6,6 +6,7 @@ import { say } from "../../words/index.ts";
 import type { Visits } from "../people/index.ts";
 import { PaymentDevices } from "./devices/payment-devices.ts";
 import { scheduleTillClosings } from "./period-closing.ts";
+import { terminalTitleOf } from "./views.ts";
 import { chooseLanguage } from "../../words/offered-languages.ts";
 
 export { returnableCredit, waitForDevice } from "./devices/change.ts";
@@ -19,10 +20,7 @@ interface TillsNeeds {
   readonly visits: Pick<Visits, "beginAtTerminal" | "beginAtCopier">;
 }
 
-/**
- * Starts the tills feature. Its API handlers need only `Core`. The payment devices that it creates are for
- * the terminals feature to use.
- */
+/** Starts the tills feature. The payment devices that it creates are for the terminals feature to use. */
 export function start(
   core: StartupCore,
   { visits }: TillsNeeds,
@@ -40,13 +38,8 @@ export function start(
     ...(core.role === "observer" ? {} : { beginVisit: () => visits.beginAtTerminal(chooseLanguage(core)) }),
     beforeCredit: (user) => walkUpVisits.begin(user),
     log: log.child("cash"),
-    titleOf: (terminal, kind) => {
-      // The first run names a terminal after its printer, whose title is the one that people know.
-      const printer = core.accounting
-        .query({ name: "printers" })
-        .find(({ name }) => String(name) === terminal);
-      return say(config.language, `coins.${kind}`, { terminal: printer?.title ?? terminal });
-    },
+    titleOf: (terminal, kind) =>
+      say(config.language, `coins.${kind}`, { terminal: terminalTitleOf(core, terminal) }),
   });
   shutdown.add("payment devices", async () => paymentDevices.close());
   shutdown.add("tills", scheduleTillClosings(core).stop);

@@ -11,6 +11,7 @@ import {
   done,
   moneyOut,
   sharedMark,
+  terminalName,
   text,
   time,
   typedLogin,
@@ -108,6 +109,15 @@ const person = z.object({
   visit: visitBill.exactOptional(),
 });
 export type TillPersonView = z.output<typeof person>;
+
+const voucher = z.object({
+  amount: moneyOut,
+  /** Only `change` is paid out. A `prepaid` voucher was sold or given, and adds credit. */
+  state: z.enum(["change", "prepaid", "used", "over"]),
+  /** The terminals whose copier it can open now. */
+  copiers: z.array(z.object({ name: z.string(), title: z.string() })),
+});
+export type TillVoucherView = z.output<typeof voucher>;
 
 const paymentResult = z.object({
   receipt: z.string(),
@@ -228,14 +238,14 @@ export const routes = defineRoutes("books", {
   },
   "GET /api/v1/tills/{till}/people": {
     summary: {
-      en: "Find a till's customer by card, by a visitor's code or by part of their name",
-      fr: "Chercher un client de la caisse par carte, par code de visiteur ou par une partie du nom",
+      en: "Find a till's customer by card, by a visitor's code or by part of their name, or a voucher by its code",
+      fr: "Chercher un client de la caisse par carte, par code de visiteur ou par une partie du nom, ou un bon par son code",
     },
     who: "operator",
     permission: "money.add",
     params,
     query: z.strictObject({ search: z.string().trim().min(1).max(100) }),
-    answer: z.object({ people: z.array(person) }),
+    answer: z.object({ people: z.array(person), voucher: voucher.exactOptional() }),
   },
   "POST /api/v1/tills/{till}/opening": {
     summary: { en: "Open a till with its float", fr: "Ouvrir une caisse avec son fonds" },
@@ -294,6 +304,20 @@ export const routes = defineRoutes("books", {
     params,
     body: z.strictObject({ login: typedLogin, amount, reason: text }),
     answer: paymentResult,
+  },
+  "POST /api/v1/tills/{till}/vouchers": {
+    summary: {
+      en: "Pay out a voucher for change in cash. `copier`: open this terminal's copier with it instead",
+      fr: "Rembourser un bon de monnaie en espèces. `copier` : ouvrir plutôt le copieur de ce terminal",
+    },
+    who: "operator",
+    permission: "money.refund",
+    freshProof: "large-amounts",
+    approval: "never",
+    repeat: "by-key",
+    params,
+    body: z.strictObject({ code: z.string().max(100), copier: terminalName.exactOptional() }),
+    answer: z.object({ amount: moneyOut, receipt: z.string().exactOptional() }),
   },
   "POST /api/v1/tills/{till}/deposits": {
     summary: {

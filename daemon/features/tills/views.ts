@@ -117,3 +117,7 @@ export function toTillLineViews(row: MoneyRow | TillRow): TillLineView[] {
     },
   ];
 }
+
+/** The first run names a terminal after its printer, whose title is the one that people know. */
+export const terminalTitleOf = ({ accounting }: Pick<Core, "accounting">, terminal: string): string =>
+  accounting.query({ name: "printers" }).find(({ name }) => name === terminal)?.title ?? terminal;

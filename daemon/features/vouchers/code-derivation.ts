@@ -1,6 +1,8 @@
 // Derives voucher codes, and the lookup keys under which vouchers are stored.
 import { createHash } from "node:crypto";
-import { createVoucherCode, normalizeVoucherCode } from "../../domain/money/voucher-code.ts";
+import type { Accounting } from "../../accounting.ts";
+import { spendableChangeFrom } from "../../state/feature-levels.ts";
+import { createDigitCode, createVoucherCode, normalizeVoucherCode } from "../../domain/money/voucher-code.ts";
 import { mapInTurns } from "../../runtime/event-loop.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 
@@ -11,16 +13,30 @@ export const deriveVoucherCodes = (
   { mac }: Pick<Secrets, "mac">,
   batch: string,
   count: number,
-): Promise<string[]> => mapInTurns(Array(count).keys(), (i) => codeFrom(mac(`voucher ${batch} ${i}`)));
+): Promise<string[]> =>
+  mapInTurns(Array(count).keys(), (i) => createVoucherCode(digest(mac(`voucher ${batch} ${i}`))));
+
+export interface VoucherParts {
+  readonly accounting: Pick<Accounting, "query">;
+  readonly secrets: Pick<Secrets, "mac">;
+}
+
+export const findVoucher = ({ accounting, secrets }: VoucherParts, code: string) =>
+  accounting.query({ name: "voucher", voucher: voucherIndex(secrets, code) });
 
 /**
- * Derives the code of the voucher that holds a visitor's leftover credit. The code is derived from the id of
- * the command that issues the voucher.
+ * Derives the code of a visitor's leftover credit from the id of the command that issues its voucher. A voucher that
+ * was issued under a code with letters keeps it.
  */
-export const deriveLeftoverVoucherCode = ({ mac }: Pick<Secrets, "mac">, command: string): string =>
-  codeFrom(mac(`voucher of ${command}`));
+export function deriveLeftoverVoucherCode(parts: VoucherParts, command: string): string {
+  const random = digest(parts.secrets.mac(`voucher of ${command}`));
+  const lettered = createVoucherCode(random);
+  const hasLetters =
+    parts.accounting.query({ name: "level" }) < spendableChangeFrom || findVoucher(parts, lettered);
+  return hasLetters ? lettered : createDigitCode(random);
+}
 
-const codeFrom = (mac: string): string => createVoucherCode(createHash("sha256").update(mac).digest());
+const digest = (mac: string): Uint8Array => createHash("sha256").update(mac).digest();
 
 /** The key under which a voucher is stored. It is an HMAC, so a copy of the state reveals no codes. */
 export const voucherIndex = ({ mac }: Pick<Secrets, "mac">, code: string): string =>

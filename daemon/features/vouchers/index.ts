@@ -2,7 +2,7 @@
 import { type AttemptParts, SignInAttempts } from "../../access/sign-in-rate-limit.ts";
 import type { VouchersService } from "./service.ts";
 
-export { deriveLeftoverVoucherCode, voucherIndex } from "./code-derivation.ts";
+export { deriveLeftoverVoucherCode, findVoucher, voucherIndex } from "./code-derivation.ts";
 export { handlers } from "./handlers.ts";
 export type { VouchersService } from "./service.ts";
 

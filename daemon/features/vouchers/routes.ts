@@ -25,6 +25,8 @@ const batch = z
     creditAs: z.enum(creditOrigins),
     imported: z.boolean(),
     ended: z.boolean(),
+    /** The batch holds change that is owed to visitors. */
+    change: z.boolean(),
   })
   .meta({ id: "VoucherBatch" });
 export type VoucherBatchView = z.output<typeof batch>;

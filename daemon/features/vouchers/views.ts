@@ -2,7 +2,7 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { type Refusal, refuse } from "../../domain/refusal.ts";
-import type { VoucherBatch } from "../../domain/money/voucher.ts";
+import { isChangeBatch, type VoucherBatch } from "../../domain/money/voucher.ts";
 import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
 import type { HandlerAnswer } from "../../http/route.ts";
 import type { Language } from "../../words/index.ts";
@@ -47,7 +47,8 @@ export const toBatchView = (
   by,
   creditAs: credit?.origin ?? "taken",
   imported: imported === true,
-  ended: ended === true,
+  ended: ended === true && !isChangeBatch(id),
+  change: isChangeBatch(id),
   ...defined({ amount, endsAt }),
 });
 

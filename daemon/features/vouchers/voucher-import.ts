@@ -44,8 +44,9 @@ export async function planVoucherImport(
   const list = await readVoucherList(sheet.rows, { ...choices, currency, today: dateAt(clock.now(), zone) });
   if (list.cards.length > maxVouchersPerBatch)
     return badInput("vouchers", "too-many", { n: maxVouchersPerBatch });
-  const areKnown = await mapInTurns(list.cards, ({ code }) =>
-    accounting.query({ name: "has-voucher", voucher: voucherIndex(secrets, code) }),
+  const areKnown = await mapInTurns(
+    list.cards,
+    ({ code }) => accounting.query({ name: "voucher", voucher: voucherIndex(secrets, code) }) !== undefined,
   );
   const known = new Set(list.cards.filter((_, n) => areKnown[n]));
   const cards = list.cards.filter((card) => !known.has(card));

@@ -63,6 +63,8 @@ export const vouchers = {
   "voucher.card.use": "Add it to your credit at {page}, or at the cash desk.",
   "voucher.card.until": "Valid until {day}",
   "refused.voucher-over": "This voucher has expired.",
+  "refused.voucher-owed": "These vouchers are change that you owe. They can't be canceled.",
+  "refused.voucher-not-here": "This voucher can't be used here. Type it on your print page instead.",
   "refused.voucher-unknown": "No voucher has this code. Check what you typed.",
   "refused.voucher-used": "This voucher has already been used.",
 

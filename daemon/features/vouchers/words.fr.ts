@@ -67,6 +67,8 @@ export const vouchers: Translation<typeof english> = {
   "voucher.card.use": "À ajouter à votre crédit sur {page} ou à la caisse.",
   "voucher.card.until": "Valable jusqu'au {day}",
   "refused.voucher-over": "Ce bon n'est plus valable.",
+  "refused.voucher-owed": "Ces bons sont de la monnaie due. Ils ne s'annulent pas.",
+  "refused.voucher-not-here": "Ce bon ne s'utilise pas ici. Tapez-le sur votre page d'impression.",
   "refused.voucher-unknown": "Aucun bon n'a ce code. Vérifiez la saisie.",
   "refused.voucher-used": "Ce bon a déjà été utilisé.",
 

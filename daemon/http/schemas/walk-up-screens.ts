@@ -44,4 +44,5 @@ export const receiptScreen = z.object({
   state: z.literal("receipt"),
   seconds: z.int(),
   ending: ending.exactOptional(),
+  usedCopier: optionalFlag,
 });

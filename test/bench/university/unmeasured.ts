@@ -26,7 +26,11 @@ const routesByReason: Readonly<Record<string, readonly ShortName[]>> = {
     "POST /me/visit/copier",
     "POST /visits/receipt",
   ],
-  "it reads only one visitor's account": ["GET /me/visit/receipt", "POST /visits/receipt/voucher"],
+  "it reads only one visitor's account": [
+    "GET /me/visit/receipt",
+    "POST /visits/receipt/voucher",
+    "POST /tills/{till}/vouchers",
+  ],
   "it needs boxes whose settings differ": ["POST /settings/choice"],
   "it writes one record, about an address other than the benchmark's own": [
     "PUT /shared-addresses/{address}",

@@ -55,6 +55,7 @@ export const routeCallers: Readonly<Record<RouteName, string>> = {
   "POST /api/v1/tills/{till}/payments": "mlctsM!",
   "POST /api/v1/tills/{till}/reversals": "mlctsM",
   "POST /api/v1/tills/{till}/payouts": "mloctsM!",
+  "POST /api/v1/tills/{till}/vouchers": "mloctsM!",
   "POST /api/v1/tills/{till}/deposits": "mlctsM!",
   "POST /api/v1/tills/{till}/count": "mlctsM!",
   "POST /api/v1/tills/{till}/explanations": "mltsM",

@@ -11,7 +11,10 @@ import { furnishBox, hallConfig } from "../box-process.ts";
 import { fetchUser, pressKeys, waitForScreen } from "../hall.ts";
 import { addLockedCopier, insertCoin, waitUntil } from "../locked-copier.ts";
 
-test("an observer gives a visitor their change and receipt, and says why it sells no copies while cut off", {
+const readVoucher = (screen: string): string =>
+  /\d{4}-\d{4}-\d{4}/.exec(screen)?.[0].replaceAll("-", "") ?? "";
+
+test("an observer gives change, takes its voucher unless cut off, and one of two desks pays that out", {
   skip: needs("etcd"),
   timeout: 400_000,
 }, async (t) => {
@@ -51,6 +54,28 @@ test("an observer gives a visitor their change and receipt, and says why it sell
   await site.cutOff(1);
   await pressKeys(observer, "*");
   await waitForScreen(observer, /no copies without an account/);
+  const code = readVoucher(receipt);
+  await pressKeys(observer, `${code}#`);
+  await waitForScreen(observer, /cut off from the others/);
   await site.reconnect();
   await waitForScreen(observer, /# Photocopy/);
+
+  await pressKeys(observer, `${code}#`);
+  await waitForScreen(observer, /Voucher €0\.02 # Photocopy/);
+  await pressKeys(observer, "#");
+  await waitForScreen(observer, /Credit left €0\.02/);
+  await pressKeys(observer, "*");
+  const body = { code: readVoucher(await waitForScreen(observer, /Voucher €0\.02 \d/)) };
+  const other = new ApiBrowser(voter);
+  assert.equal(await other.signIn("amelie"), "done");
+  const desks = Object.entries({ north: admin, south: other });
+  for (const [till, cashier] of desks) {
+    assert.equal(outcomeOf(await cashier.send("PUT", `tills/${till}`, { paysOut: true })), "done");
+    assert.equal(outcomeOf(await cashier.send("POST", `tills/${till}/opening`, { float: 10_000 })), "done");
+  }
+  const paid = await Promise.all(
+    desks.map(([till, cashier]) => cashier.send("POST", `tills/${till}/vouchers`, body)),
+  );
+  assert.deepEqual(paid.map(outcomeOf).sort(), ["done", "voucher-used"]);
+  assert.equal((await voter.quoin("ledger", "verify"))["ok"], true);
 });

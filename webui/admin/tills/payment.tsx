@@ -3,7 +3,7 @@
 import type { VisitBill } from "../../../daemon/features/people/routes/visits.ts";
 import { Alert, Button, Group, SegmentedControl, Stack, Text, UnstyledButton } from "@mantine/core";
 import { IconArrowLeft, IconCircleCheck, IconSearch } from "@tabler/icons-react";
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import type { TillPersonView, TillView } from "../../../daemon/features/tills/routes.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
@@ -20,6 +20,7 @@ import { useIsServiceOn } from "../parts/services-on.ts";
 import { VoucherCodeForm } from "../vouchers/voucher-code.tsx";
 import classes from "./desk.module.css";
 import { PayOutForm } from "./pay-out.tsx";
+import { FoundVoucher } from "./voucher.tsx";
 import { UsableNotice } from "../../shared/credit-parts.tsx";
 
 const paymentForms = ["cash", "cheque", "card"] as const;
@@ -47,6 +48,7 @@ export function TillPayment({ till }: { readonly till: TillView }) {
       ) : (
         <PersonSearch
           till={till}
+          done={setConfirmation}
           choose={(found) => {
             setConfirmation(undefined);
             setPerson(found);
@@ -67,8 +69,10 @@ export function TillPayment({ till }: { readonly till: TillView }) {
 function PersonSearch({
   till,
   choose,
+  done,
 }: {
   readonly till: TillView;
+  readonly done: (sentence: string | undefined) => void;
   readonly choose: (person: TillPersonView) => void;
 }) {
   const { say, money } = useWords();
@@ -76,20 +80,26 @@ function PersonSearch({
   const { typed } = form.values;
   const search = typed.trim();
   const request = { params: { till: till.name }, query: { search } };
-  const { data, error } = useApi("GET /api/v1/tills/{till}/people", {
+  const { data, error, isPlaceholderData } = useApi("GET /api/v1/tills/{till}/people", {
     ...request,
     enabled: search.length > 1,
     keepsPrevious: true,
   });
   const showNotFound = (): void => form.setFieldError("typed", say("till.nobody"));
   const people = search.length > 1 ? (data?.people ?? []) : [];
+  const voucher = isPlaceholderData ? undefined : data?.voucher;
+  const hasVoucher = voucher !== undefined;
+  // The last confirmation must not be read as this voucher's.
+  useEffect(() => {
+    if (hasVoucher) done(undefined);
+  }, [hasVoucher, done]);
   // A card reader types faster than the search responds, so on Enter look up the complete input directly.
   const chooseFirstMatch = async (): Promise<void> => {
     if (search === "") return;
     const found = await callApi("GET /api/v1/tills/{till}/people", request);
     const [first] = found.people;
     if (first) choose(first);
-    else showNotFound();
+    else if (!found.voucher) showNotFound();
   };
   return (
     <Form onSubmit={form.onSubmit(() => void chooseFirstMatch().catch(showNotFound))} gap="xs">
@@ -119,6 +129,18 @@ function PersonSearch({
           <span className="figures">{money(person.visit?.due ?? person.credit)}</span>
         </UnstyledButton>
       ))}
+      {voucher && (
+        <FoundVoucher
+          key={search}
+          till={till}
+          code={search}
+          voucher={voucher}
+          done={(sentence) => {
+            form.reset();
+            done(sentence);
+          }}
+        />
+      )}
       <ProblemNotice error={error} />
     </Form>
   );

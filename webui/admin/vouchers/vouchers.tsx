@@ -145,10 +145,10 @@ function buildColumns(
       key: "acts",
       head: say("voucher.acts"),
       act: true,
-      show: ({ id, ended, imported }) => (
+      show: ({ id, ended, imported, change }) => (
         <Group gap="xs" wrap="nowrap" justify="flex-end">
           {!imported && !ended && <SheetsLink batch={id} size="xs" variant="default" />}
-          {!ended && (
+          {!ended && !change && (
             <Button size="xs" variant="default" onClick={() => cancelBatch(id)}>
               {say("voucher.end")}
             </Button>

@@ -1,6 +1,7 @@
 // Stripe Checkout: each payment gets a Checkout Session, and events are signed with the webhook endpoint's
 // secret.
 import { defined } from "../../../domain/defined.ts";
+import { money } from "../../../domain/money/money.ts";
 import type { PaymentReport } from "../../../domain/money/payment.ts";
 import { isValidHmac } from "../hmac-compare.ts";
 import { asJsonObject, asJsonObjects, asJsonString, type JsonObject, readJsonObject } from "../json.ts";
@@ -144,6 +145,23 @@ async function withReversed(
   return { ...report, reversed: reversedAmountOf(report, charge, disputes) };
 }
 
+async function fetchSession(
+  tools: ProviderTools,
+  credentials: ProviderCredentials,
+  reference: string,
+): Promise<{ readonly report: PaymentReport; readonly charge: JsonObject }> {
+  const expand = "expand[]=payment_intent.latest_charge&expand[]=payment_intent.latest_charge.refunds";
+  const session = await callApi(
+    tools,
+    credentials,
+    `checkout/sessions/${encodeURIComponent(reference)}?${expand}`,
+  );
+  const report = readSession(session);
+  const charge = asJsonObject(asJsonObject(session["payment_intent"])["latest_charge"]);
+  const isCharged = report.state === "paid" && Object.keys(charge).length > 0;
+  return { report: isCharged ? await withReversed(tools, credentials, report, charge) : report, charge };
+}
+
 /**
  * Finds our payment id in a Stripe charge's metadata. If someone removed it there in Stripe's dashboard, it
  * is looked up through the charge's Checkout Session.
@@ -285,19 +303,20 @@ export const stripe: PaymentProvider = {
     return { page, reference };
   },
 
-  fetchStatus: async (tools, credentials, { id, reference }) => {
-    if (reference === "") return searchPayment(tools, credentials, id);
-    const expand = "expand[]=payment_intent.latest_charge&expand[]=payment_intent.latest_charge.refunds";
-    const session = await callApi(
-      tools,
-      credentials,
-      `checkout/sessions/${encodeURIComponent(reference)}?${expand}`,
-    );
-    const report = readSession(session);
-    const charge = asJsonObject(asJsonObject(session["payment_intent"])["latest_charge"]);
-    return report.state === "paid" && Object.keys(charge).length > 0
-      ? withReversed(tools, credentials, report, charge)
-      : report;
+  fetchStatus: async (tools, credentials, { id, reference }) =>
+    reference === ""
+      ? searchPayment(tools, credentials, id)
+      : (await fetchSession(tools, credentials, reference)).report,
+
+  refund: async (tools, credentials, { id, reference }, total) => {
+    const { report, charge } = await fetchSession(tools, credentials, reference);
+    const { reversed = 0, currency } = report;
+    if (reversed >= total) return;
+    const amount = toMinorUnits(money(total - reversed), stripeDecimals(currency.toUpperCase()));
+    await callApi(tools, credentials, "refunds", {
+      form: { charge: asJsonString(charge["id"]), amount: String(amount) },
+      idempotencyKey: `${id}-refund-${reversed}-${total}`,
+    });
   },
 
   parseNotification: ({ now }, { endpoint = "" }, { body, signature }): NotificationResult => {

@@ -150,6 +150,8 @@ export const paymentRoutes = defineRoutes("books", {
           amounts: z.array(moneyOut),
           /** True for a contract in test mode, which moves no money and is shown only to administrators. */
           trial: z.boolean(),
+          /** Set if what this visitor leaves of a payment goes back to their card when the visit ends. */
+          refunds: z.literal(true).exactOptional(),
         }),
       ),
       payments: z.array(myPaymentView),

@@ -56,6 +56,7 @@ export const walkUpRoutes = defineRoutes("me", {
       visit: z
         .object({
           paid: moneyOut,
+          refunded: moneyOut,
           left: moneyOut,
           ended: z.boolean(),
           vouchers: z

@@ -8,17 +8,15 @@ import { listVat, mergeVat, type Vat } from "../../../domain/money/vat.ts";
 import { formatVoucherCode } from "../../../domain/money/voucher-code.ts";
 import type { VisitReceipt } from "../../../domain/printers/copy-offer.ts";
 import { sumBy, totalAmount } from "../../../domain/sum.ts";
+import { maxVisitRows } from "../../people/index.ts";
 import { deriveLeftoverVoucherCode } from "../../vouchers/index.ts";
 import type { ReceiptRows } from "./links.ts";
 
 type ReceiptParts = Pick<Core, "books" | "secrets" | "accounting">;
 
-/** More than a visit can have, at one row for each coin and each run of copies. */
-const maxRows = 10_000;
-
 /** Lists the rows of a visit's account, the oldest first. */
 export const listVisitRows = ({ books }: ReceiptParts, user: UserId): readonly MoneyRow[] =>
-  books.statement(userAccount(user), { limit: maxRows }).toReversed();
+  books.statement(userAccount(user), { limit: maxVisitRows }).toReversed();
 
 export function buildVisitReceipt(
   parts: ReceiptParts,
@@ -53,11 +51,11 @@ const sumDebits = (user: UserId, rows: readonly MoneyRow[]): Money =>
   );
 
 /** Lists the vouchers that a visitor was given in these rows. */
-export const listVouchers = ({ secrets }: ReceiptParts, user: UserId, rows: readonly MoneyRow[]) =>
+export const listVouchers = (parts: ReceiptParts, user: UserId, rows: readonly MoneyRow[]) =>
   rows
     .filter((row) => row.voucher !== undefined && sumDebits(user, [row]) > 0)
     .map((row) => ({
-      code: formatVoucherCode(deriveLeftoverVoucherCode(secrets, commandOf(row))),
+      code: formatVoucherCode(deriveLeftoverVoucherCode(parts, commandOf(row))),
       amount: sumDebits(user, [row]),
     }));
 

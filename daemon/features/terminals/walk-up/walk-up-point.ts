@@ -17,10 +17,11 @@ import {
   type WalkUpVisits,
 } from "../../tills/index.ts";
 import { type EndingParts, settleVisit } from "./visit-ending.ts";
+import { redeemVouchers, valueVoucher, type VoucherParts } from "./typed-vouchers.ts";
 import { createCopierTicket } from "./links.ts";
 import { placeCharges } from "../../../words/place-usage.ts";
 
-export interface WalkUpParts extends EndingParts, Pick<Core, "config" | "cutOff" | "box"> {
+export interface WalkUpParts extends EndingParts, VoucherParts, Pick<Core, "config"> {
   readonly paymentDevices: EndingParts["paymentDevices"] &
     Pick<PaymentDevices, "takesCards" | "mayGiveChange">;
   readonly copiers: Pick<Copiers, "settle" | "visitorTariff" | "bookCounted">;
@@ -68,6 +69,10 @@ export class WalkUpPoint implements WalkUpService {
     return this.#slot?.coins;
   }
 
+  get takesPhones(): boolean {
+    return this.#parts.takesPhones();
+  }
+
   get #slot() {
     return this.#parts.paymentDevices.coinAcceptorAt(this.#name);
   }
@@ -87,13 +92,34 @@ export class WalkUpPoint implements WalkUpService {
     if (this.#offer || this.#visit) await this.#inTurn(() => this.#followVisit());
   }
 
-  begin(): ReturnType<WalkUpService["begin"]> {
+  valueVoucher(code: string): ReturnType<WalkUpService["valueVoucher"]> {
+    return valueVoucher(this.#parts, this.#name, code);
+  }
+
+  redeem(user: UserId, vouchers: readonly string[]): ReturnType<WalkUpService["redeem"]> {
+    return redeemVouchers(this.#parts, this.#name, user, vouchers);
+  }
+
+  /** Opens the copier with a voucher from the desk. Its credit comes onto the screen like that of a first coin. */
+  async openWithVoucher(code: string): Promise<Refusal | undefined> {
+    if (!this.#parts.paymentDevices.mayGiveChange(this.#name)) return refuse("voucher-not-here");
+    const isInUse = this.#terminal.user() !== undefined || this.#terminal.isSigningIn();
+    if (isInUse || (this.#visit && this.#hasMoney(this.#visit))) return refuse("terminal-busy");
+    const begun = await this.begin([code]);
+    if (isRefusal(begun)) return begun;
+    this.#terminal.resume();
+    return undefined;
+  }
+
+  begin(vouchers: readonly string[]): ReturnType<WalkUpService["begin"]> {
     const { walkUpVisits } = this.#parts;
     return this.#inTurn(async () => {
       await this.#endLeftVisit();
       const visit = this.#visit ?? (await walkUpVisits.expectNext(this.#name));
       const user = (await walkUpVisits.begin(visit.user)) ?? refuse("visits-off");
       if (isRefusal(user)) return user;
+      const redeemed = await this.redeem(user.id, vouchers);
+      if (isRefusal(redeemed)) return redeemed;
       if (this.#slot) await walkUpVisits.mark(this.#name, "hasSlot");
       return { user, paid: returnableCredit(this.#parts, user.id), isEnding: visit.isEnding === true };
     });

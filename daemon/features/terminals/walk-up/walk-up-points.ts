@@ -35,8 +35,12 @@ export class WalkUpPoints {
     return { service: point, detach };
   }
 
-  at(name: TerminalName): Pick<WalkUpPoint, "offer" | "admit"> | undefined {
+  at(name: TerminalName): Pick<WalkUpPoint, "offer" | "admit" | "openWithVoucher"> | undefined {
     return this.#points.get(name);
+  }
+
+  listOffering(): readonly TerminalName[] {
+    return [...this.#points].flatMap(([name, { offer }]) => (offer ? [name] : []));
   }
 
   stop(): Promise<void> {

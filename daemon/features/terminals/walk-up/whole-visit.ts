@@ -34,11 +34,11 @@ export async function buildWholeReceipt(
   const rows = listVisitRows(core, user);
   const receipt = buildVisitReceipt(core, { user, changeFrom: 0, count: rows.length });
   if (!receipt) return undefined;
-  const sumOf = (kind: "top-up" | "refund"): number =>
+  const sumOf = (kind: "top-up" | "refund" | "reversal"): number =>
     totalAmount(
       rows
         // Coins that a hopper did not give are credited again, and are no payment.
-        .filter((row) => row.kind === kind && !row.id.includes(".rest/"))
+        .filter((row) => (row.kind === kind || row.means === kind) && !row.id.includes(".rest/"))
         .flatMap(({ legs }) => legs.filter(({ account }) => account === userAccount(user))),
     );
   const ended = !visitor || !isUserActive(visitor, core.clock.now());
@@ -49,6 +49,7 @@ export async function buildWholeReceipt(
     vat: [...mergeVat(rows.flatMap((row) => listVat(row)))],
     visit: {
       paid: sumOf("top-up"),
+      refunded: 0 - sumOf("reversal"),
       left: ownCreditOf(core, user),
       ended,
       vouchers: listVouchers(core, user, rows).map((each) =>

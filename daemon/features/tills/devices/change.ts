@@ -75,7 +75,7 @@ async function issueVoucher(parts: ChangeParts, user: UserId, atMost: Money): Pr
   const { accounting, random, secrets, till, title, box, clock, log } = parts;
   if (accounting.query({ name: "user", id: user })?.visit === undefined) return undefined;
   const id = `rest.${uuidv7(clock.now(), random)}` as CommandId;
-  const code = deriveLeftoverVoucherCode(secrets, id);
+  const code = deriveLeftoverVoucherCode(parts, id);
   const outcome = await accounting.execute({
     name: "give-voucher",
     by: { kind: "box", name: box },

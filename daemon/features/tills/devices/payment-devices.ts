@@ -217,8 +217,8 @@ export class PaymentDevices {
   }
 
   /**
-   * Enables a terminal's coin slot and vending machine for the signed-in user. Returns undefined if the
-   * terminal has no payment device, or the place charges nothing.
+   * Enables a terminal's coin slot and vending machine for the signed-in user. Without them, change
+   * is still given as a voucher. Returns undefined if the place charges nothing.
    */
   visit(
     terminal: TerminalName,
@@ -229,7 +229,6 @@ export class PaymentDevices {
     const vending = findDeviceAt(this.#vending, terminal);
     const slot = cash?.visit(customer);
     vending?.visit(customer.user);
-    if (!cash && !vending && !findDeviceAt(this.#cards, terminal)) return undefined;
     return {
       get givesBack() {
         return slot?.givesBack ?? false;

@@ -30,7 +30,7 @@ export const cashDesk: Translation<typeof english> = {
   "till.open.act": "Ouvrir la caisse",
   "till.help": "Comment marche la caisse",
   "till.pay": "Encaisser",
-  "till.person": "Carte, nom ou code d'invité",
+  "till.person": "Carte, nom, code d'invité ou bon",
   "till.person.hint": "Passez la carte ou tapez",
   "till.visit": {
     one: "{n} document, {pages}, {amount} à payer",
@@ -41,7 +41,7 @@ export const cashDesk: Translation<typeof english> = {
     one: "{n} autre document n'est pas encore imprimable, ni compté.",
     other: "{n} autres documents ne sont pas encore imprimables, ni comptés.",
   },
-  "till.nobody": "Personne n'a cette carte ou ce nom.",
+  "till.nobody": "Aucune carte, aucun nom ni bon ne correspond.",
   "till.paid": "Reçu {receipt} : {amount} ajoutés pour {name}. Crédit : {balance}.",
   "till.paid.visitor":
     "Reçu {receipt} : {amount} encaissés. Le visiteur tape maintenant son code à l'imprimante.",
@@ -56,6 +56,10 @@ export const cashDesk: Translation<typeof english> = {
   "till.refund.asked": "Répondre à sa demande de remboursement ({amount})",
   "till.pay-out.act": "Rendre {amount}",
   "till.paid-out": "{amount} rendus à {name}. Crédit : {balance}. Reçu {receipt}.",
+  "till.voucher.paid": "Bon remboursé : rendez {amount}. Reçu {receipt}.",
+  "till.voucher.opened": "Le terminal du copieur affiche {amount}. Le visiteur doit s'y rendre maintenant.",
+  "till.voucher.prepaid":
+    "C'est du crédit prépayé, pas de la monnaie. Cherchez la personne, puis « Utiliser un bon ».",
   "till.receipts": "Derniers reçus",
   "till.receipts.none": "Aucun paiement pour l'instant.",
   "till.receipt": "Reçu",

@@ -101,6 +101,8 @@ function listAffectedUsers(
   view: View,
 ): readonly (Pick<User, "site" | "department"> | undefined)[] {
   if (command.name === "add-user") return [command];
+  // A voucher is its bearer's, and only passes through the visit.
+  if (command.name === "pay-out-cash" && command.voucher) return [];
   const person = (id: UserId | undefined): User | undefined =>
     id === undefined ? undefined : view.get(keys.user(id));
   const owner = (id: JobId): User | undefined =>

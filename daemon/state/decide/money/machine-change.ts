@@ -5,12 +5,14 @@ import type { Command } from "../../commands.ts";
 import type { View } from "../../transaction-view.ts";
 import { findOwnMachine } from "./returnable.ts";
 
-/** Says whether a command gives back, as coins, as a voucher or to a bank card, no more than was paid in. */
+/** Says whether a command takes change, or gives back no more than was paid in: as coins, voucher or to a bank card. */
 export function isMachineChange(command: Command, view: View): boolean {
   if (command.by.kind !== "box") return false;
   const wasPaid = (till: TillName, user: UserId, amount: number): boolean =>
     findOwnMachine(view, till)?.returnable?.some((each) => each.user === user && each.amount >= amount) ===
     true;
+  if (command.name === "redeem-voucher")
+    return command.changeAt !== undefined && findOwnMachine(view, command.changeAt) !== undefined;
   if (command.name === "pay-out-cash") return wasPaid(command.till, command.user, command.amount);
   // A machine's batch of vouchers is named after its till.
   if (command.name === "give-voucher")

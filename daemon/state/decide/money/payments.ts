@@ -1,5 +1,5 @@
 // Decides online payments: contracts with providers, and starting, crediting and reversing payments.
-import { type Account, postAmount } from "../../../domain/money/account.ts";
+import { type Account, freeOwnBalance, postAmount } from "../../../domain/money/account.ts";
 import { completePayment, reversalRound, withReversedTotal } from "../../../domain/money/booked-payment.ts";
 import { defined } from "../../../domain/defined.ts";
 import {
@@ -74,10 +74,10 @@ export interface PaymentCommands {
    * `reversalRound`. Without a command id nothing is booked: the command only confirms `total`, and is
    * refused unless that total is already booked. `after` guards against outdated provider reports. It is the
    * payment's `confirmations` count from before the provider was queried, and the command is refused if that
-   * count has gone up since.
+   * count has gone up since. With `isRest`, the box is about to ask for this refund, which must leave no debt.
    */
   "reverse-payment": {
-    input: { payment: PaymentId; user: UserId; total: Money; reason: string; after?: number };
+    input: { payment: PaymentId; user: UserId; total: Money; reason: string; after?: number; isRest?: true };
     answer: { balance: Money };
   };
 }
@@ -254,7 +254,8 @@ export function reversePayment(
   if (
     id !== reversalCommandId(paymentId, total, reversalRound(payment, total)) ||
     isBelowFloor ||
-    isOvertaken
+    isOvertaken ||
+    (command.isRest && amount > freeOwnBalance(account))
   )
     return refuse("changed-meanwhile", { kind: "payment", name: paymentId });
   if (amount < 0 && !hasLevel(view, reinstatementsFrom)) return refuse("upgrade-under-way");

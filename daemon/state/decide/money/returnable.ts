@@ -5,6 +5,7 @@ import { hasLevel, observerChangeFrom } from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { isObserverBox } from "../boxes/observers.ts";
+import { tillStateOf } from "./till-lines.ts";
 
 /** A machine serves one person at a time. The others are kept for change that a fault has delayed. */
 const maxPayers = 5;
@@ -12,7 +13,7 @@ const maxPayers = 5;
 export function findOwnMachine(view: View, name: TillName) {
   const till = view.get(keys.till(name));
   const isOwn = till?.automatic && till.box === view.box && isObserverBox(view);
-  return isOwn && hasLevel(view, observerChangeFrom) ? view.get(keys.tillState(name)) : undefined;
+  return isOwn && hasLevel(view, observerChangeFrom) ? tillStateOf(view, name) : undefined;
 }
 
 /** Adds a payment to what its payer can get back. Change has a negative `amount`. */

@@ -3,6 +3,7 @@
 import { ownMoney } from "../../../domain/money/account.ts";
 import { defined } from "../../../domain/defined.ts";
 import {
+  type CommandId,
   type RowId,
   type TillName,
   takeBackCommandId,
@@ -41,6 +42,7 @@ import { findActingUser } from "../../people-behind.ts";
 import { findMoneyRow } from "./rows.ts";
 import { inDrawerOfBox, moveTillFromBox, recordAtTill, tillStateOf, writeTillLine } from "./till-lines.ts";
 import { taxPayOut, taxReversal } from "./vat.ts";
+import { redeemVoucher } from "./vouchers.ts";
 import { findOperator, hasPermissionSomewhere } from "../access/limited-operators.ts";
 
 export interface TillCommands {
@@ -53,9 +55,9 @@ export interface TillCommands {
     input: { till: TillName; payment: RowId; reason?: string; after?: number };
     answer: { balance: Money; receipt: string };
   };
-  /** Pays a user's credit out in cash. */
+  /** Pays a user's credit out in cash. A `voucher` for change is first redeemed, in the same transaction. */
   "pay-out-cash": {
-    input: { till: TillName; user: UserId; amount: Money; reason: string; after?: number };
+    input: { till: TillName; user: UserId; amount: Money; reason: string; voucher?: string; after?: number };
     answer: { balance: Money; receipt: string };
   };
 }
@@ -320,11 +322,17 @@ function payOutCash(
   command: Command<"pay-out-cash">,
   view: View,
 ): { balance: Money; receipt: string } | Refusal {
-  const { till: name, amount, by } = command;
+  const { till: name, amount, by, user, voucher } = command;
   if (amount <= 0) return badInput("amount", "positive");
   const localTill = findOpenTill(view, name, by);
   if (isRefusal(localTill)) return localTill;
   if (!localTill.till.paysOut && !localTill.till.automatic) return refuse("till-keeps-cash", { name });
+  const id = `${command.id}.voucher` as CommandId;
+  const redeemed =
+    voucher && redeemVoucher({ name: "redeem-voucher", by, id, user, voucher, changeAt: name }, view);
+  if (isRefusal(redeemed)) return redeemed;
+  if (redeemed && amount > redeemed.amount)
+    return badInput("amount", "most-money", { total: redeemed.amount });
   // Only money that the user paid in can be paid out, not granted credit.
   const own = ownMoney(view.get(keys.account(userAccount(command.user))) ?? { balance: money(0) });
   if (amount > own)

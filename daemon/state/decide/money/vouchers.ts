@@ -9,11 +9,20 @@ import type { MoneyRow } from "../../../domain/money/ledger.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import {
+  isChangeBatch,
   maxVouchersPerBatch,
   maxVouchersPerCommand,
+  refuseIfSpent,
   type VoucherBatch,
 } from "../../../domain/money/voucher.ts";
-import { creditOriginsFrom, hasLevel, localRecordsFrom, voucherEndsFrom } from "../../feature-levels.ts";
+import { dailyTakingsLimit } from "../../../domain/boxes/observer-takings-limit.ts";
+import {
+  spendableChangeFrom,
+  creditOriginsFrom,
+  hasLevel,
+  localRecordsFrom,
+  voucherEndsFrom,
+} from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import { calendarOf } from "../../place-time.ts";
 import type { View } from "../../transaction-view.ts";
@@ -34,7 +43,11 @@ export interface VoucherCommands {
   };
   /** Ends a batch: its vouchers can no longer be redeemed. */
   "end-vouchers": { input: { batch: string }; answer: VoucherBatch };
-  "redeem-voucher": { input: { user: UserId; voucher: string }; answer: { balance: Money; amount: Money } };
+  /** `changeAt` is the till of the terminal or desk that takes the voucher as change. No other voucher passes there. */
+  "redeem-voucher": {
+    input: { user: UserId; voucher: string; changeAt?: TillName };
+    answer: { balance: Money; amount: Money };
+  };
   /** Turns a visitor's remaining money into one voucher of the batch, and creates the batch if it is new. */
   "give-voucher": {
     input: { user: UserId; batch: Pick<VoucherBatch, "id" | "title">; voucher: string; atMost?: Money };
@@ -89,6 +102,7 @@ function addVouchers(command: Command<"add-vouchers">, view: View): VoucherBatch
 function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch | Refusal {
   const batch = view.get(keys.voucherBatch(command.batch));
   if (!batch) return notFound("vouchers", command.batch);
+  if (isChangeBatch(batch.id)) return refuse("voucher-owed");
   if (batch.ended) return batch;
   const ended: VoucherBatch = { ...batch, ended: true };
   view.put(keys.voucherBatch(batch.id), ended);
@@ -96,7 +110,7 @@ function endVouchers(command: Command<"end-vouchers">, view: View): VoucherBatch
   return ended;
 }
 
-function redeemVoucher(
+export function redeemVoucher(
   command: Command<"redeem-voucher">,
   view: View,
 ): { balance: Money; amount: Money } | Refusal {
@@ -105,17 +119,22 @@ function redeemVoucher(
   if (!batch) return refuse("voucher-unknown");
   if (batch.within && !isWithinReach(batch.within, view.get(keys.user(command.user)) ?? {}))
     return refuse("account-authorization-failed", { voucher: 1 });
-  if (voucher.usedAt !== undefined) return refuse("voucher-used", { at: voucher.usedAt });
-  const { endsAt = batch.endsAt } = voucher;
-  if (batch.ended || (endsAt !== undefined && view.at >= endsAt)) return refuse("voucher-over");
+  const { changeAt, by } = command;
+  if (changeAt && !hasLevel(view, spendableChangeFrom)) return refuse("upgrade-under-way");
+  if (changeAt && !isChangeBatch(batch.id)) return refuse("voucher-not-here");
+  const spent = refuseIfSpent(voucher, batch, view.at);
+  if (spent) return spent;
+  // An observer's disk lists the vouchers, so its terminals take them like coins: up to the daily limit.
+  const machine = by.kind === "box" ? changeAt : undefined;
   const { amount } = voucher;
   const { movement, fields } = prepareBooking(view, batch, command.user, amount);
   const moved = moveCredit({ ...command, amount, reason: batch.title }, view, {
     movement,
     names: { voucher: batch.id, ...fields },
-    takingsLimit: "any",
+    takingsLimit: machine ? (view.get(keys.till(machine))?.mostADay ?? dailyTakingsLimit) : "any",
   });
   if (isRefusal(moved)) return moved;
+  if (machine) countReturnable(view, machine, command.user, amount);
   view.put(keys.voucher(command.voucher), { ...voucher, usedAt: view.at });
   return { ...moved, amount };
 }

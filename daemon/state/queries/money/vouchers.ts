@@ -2,7 +2,7 @@
 import { isSubScope } from "../../../domain/access/role-permissions.ts";
 import type { LongWork } from "../../../domain/long-work.ts";
 import { type Money, money } from "../../../domain/money/money.ts";
-import type { VoucherBatch } from "../../../domain/money/voucher.ts";
+import type { Voucher, VoucherBatch } from "../../../domain/money/voucher.ts";
 import { keys } from "../../keys.ts";
 import type { StateReader } from "../../reader.ts";
 import type { QueryTable } from "../query-table.ts";
@@ -12,8 +12,8 @@ export interface VoucherQueries {
   "voucher-batches": { input: object; answer: LongWork<readonly VoucherBatchView[]> };
   "voucher-batch": { input: { batch: string }; answer: VoucherBatch | undefined };
   "has-voucher-batches": { input: object; answer: boolean };
-  /** Says whether a voucher exists, redeemed or not. `voucher` is the hash of its code. */
-  "has-voucher": { input: { voucher: string }; answer: boolean };
+  /** Finds a voucher, redeemed or not, by the hash of its code. */
+  voucher: { input: { voucher: string }; answer: { voucher: Voucher; batch: VoucherBatch } | undefined };
 }
 
 export interface VoucherBatchView {
@@ -43,8 +43,12 @@ export const voucherQueries: QueryTable<VoucherQueries> = {
     },
     scope: "unscoped",
   },
-  "has-voucher": {
-    answer: (state, query) => state.get(keys.voucher(query.voucher)) !== undefined,
+  voucher: {
+    answer(state, query) {
+      const voucher = state.get(keys.voucher(query.voucher));
+      const batch = voucher && state.get(keys.voucherBatch(voucher.batch));
+      return batch && { voucher, batch };
+    },
     scope: "unscoped",
   },
 };

@@ -422,7 +422,7 @@ test("a clock that is known to be wrong removes no voucher that is still good", 
   const { accounting } = place;
   const batch = { id: "autumn", title: "Autumn", endsAt: start + 90 * day };
   await accounting.execute({ name: "add-vouchers", by, batch, cards: [{ index: "a", amount: money(500) }] });
-  const hasVoucher = () => accounting.query({ name: "has-voucher", voucher: "a" });
+  const hasVoucher = () => accounting.query({ name: "voucher", voucher: "a" }) !== undefined;
   await place.keep();
   await place.upkeepAt(start + 3_650 * day, false);
   assert.equal(hasVoucher(), true);

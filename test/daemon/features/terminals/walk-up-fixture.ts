@@ -5,6 +5,7 @@ import { neverCutOff } from "../../../../daemon/domain/boxes/offline-status.ts";
 import type { TerminalName } from "../../../../daemon/domain/ids.ts";
 import type { Copier } from "../../../../daemon/domain/printers/copier.ts";
 import { Visits } from "../../../../daemon/features/people/visits.ts";
+import type { SignIn } from "../../../../daemon/features/sign-in/index.ts";
 import { WalkUpPoints } from "../../../../daemon/features/terminals/walk-up/walk-up-points.ts";
 import { PaymentDevices } from "../../../../daemon/features/tills/devices/payment-devices.ts";
 import { WalkUpVisits } from "../../../../daemon/features/tills/devices/walk-up-visits.ts";
@@ -71,7 +72,9 @@ function startTerminal({ it, clock, copiers }: Awaited<ReturnType<typeof startCo
   const { deps } = it.box;
   const config = { ...it.box.config, visits: { ...it.box.config.visits, open: true } };
   const secrets = { ...deps.secrets, codeIndexes: (code: string) => [deps.secrets.codeIndex(code)] };
-  const core = { ...deps, data: it.data, config, secrets, clock, random: systemRandom, cutOff: neverCutOff };
+  const cutOff = { ...neverCutOff };
+  const signIn: Pick<SignIn, "refuseIfCodesLocked"> = { refuseIfCodesLocked: () => undefined };
+  const core = { ...deps, data: it.data, config, secrets, clock, random: systemRandom, cutOff, signIn };
   const visits = new Visits({ ...core, recordSecurityEvent: () => undefined });
   const walkUpVisits = new WalkUpVisits({ ...core, beginVisit: (user) => visits.beginAtCopier(user, "en") });
   const paymentDevices = new PaymentDevices({

@@ -5,8 +5,9 @@ import type { CommandId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
 import { maxVisits } from "../../../../daemon/domain/people/visit.ts";
-import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { isRefusal, refuse } from "../../../../daemon/domain/refusal.ts";
 import { readCopierTicket } from "../../../../daemon/features/terminals/walk-up/links.ts";
+import { voucherIndex } from "../../../../daemon/features/vouchers/index.ts";
 import { setPlaceUsage } from "../../../../daemon/words/place-usage.ts";
 import { goodTrial } from "../copiers/copier-fixture.ts";
 import { hall, startWalkUp } from "./walk-up-fixture.ts";
@@ -327,4 +328,82 @@ test("a place that stops charging offers no paid copies, and its machines take n
   setPlaceUsage({ chargesNothing: true });
   await until("the offer to end", () => !/Photocopy/.test(text()) && !machine.isOpen);
   assert.equal(running().paymentDevices.takesCards(hall), false);
+});
+
+/** Inserts 1.00 beside an empty hopper, and leaves. Returns the voucher's digits. */
+async function getVoucher(box: Awaited<ReturnType<typeof startWalkUp>>): Promise<string> {
+  box.machine.stock = box.machine.given;
+  await box.insert(100);
+  await box.shows(ready);
+  await box.press("*");
+  await box.shows(/Voucher €1\.00 \d{4}-\d{4}-\d{4} /);
+  const code = /\d{4}-\S+/.exec(box.text())?.[0] ?? "";
+  await box.shows(/Hold up your card/);
+  return code.replaceAll("-", "");
+}
+
+test("typed vouchers add up, stay unspent until the copier opens, and then count once, like coins", async (t) => {
+  const box = await startWalkUp(t);
+  const { shows, press, copy, machine, clock } = box;
+  const [first, second] = [await getVoucher(box), await getVoucher(box)];
+  await press(`${first}#`);
+  await shows(/Voucher €1\.00 # Photocopy To print/);
+  await shows(/Hold up your card/);
+  await press(`${first}#${first}#${second}#`);
+  await shows(/Voucher €2\.00/);
+  await press("#");
+  await shows(/Credit left €2\.00 Start/);
+  clock.advance(1);
+  copy(2);
+  machine.stock = 100;
+  await press("*");
+  await shows(/Your change €1\.70 .* 2 pages €0\.30/);
+  assert.equal(machine.given * 5, 170);
+  assert.partialDeepStrictEqual(box.running().terminal.screen(), { visitor: true, usedCopier: true });
+  await shows(/Hold up your card/);
+  await press(`${second}#`);
+  await shows(/already been used/);
+});
+
+test("a voucher typed before a print code pays for that visitor, who gets its rest back", async (t) => {
+  const box = await startWalkUp(t);
+  const code = await getVoucher(box);
+  const user = await payByPhone(box, 20);
+  const { service, core } = box.running();
+  Object.assign(service, { signInByCode: async () => user, hasCopier: () => false });
+  const balance = () => core.accounting.query({ name: "user-credit", user: user.id })?.balance;
+  await box.press(`${code}#123456#`);
+  assert.equal(balance(), 12_000);
+  await box.press("*");
+  await box.shows(/worth €1\.00/);
+  assert.equal(balance(), 2_000);
+});
+
+test("a terminal takes no sold voucher, and none while its codes are locked or its box is cut off", async (t) => {
+  const box = await startWalkUp(t);
+  const { shows, press, world, by } = box;
+  const code = await getVoucher(box);
+  const { core } = box.running();
+  const cards = [{ index: voucherIndex(core.secrets, "111122223333"), amount: money(50_000) }];
+  world.must({ name: "add-vouchers", by, batch: { id: "sold", title: "Sold" }, cards });
+  await press("111122223333#");
+  await shows(/can't be used here/);
+  core.cutOff.since = () => 1;
+  await press(`${code}#`);
+  await shows(/cut off/);
+  core.signIn.refuseIfCodesLocked = () => refuse("locked", { until: box.clock.now() + 60_000 });
+  await press(`${code}#`);
+  assert.partialDeepStrictEqual(box.running().terminal.screen(), { problem: { refused: "locked" } });
+});
+
+test("the desk opens the copier with a voucher, unless somebody is at its terminal", async (t) => {
+  const box = await startWalkUp(t);
+  const code = await getVoucher(box);
+  const { point } = box.running();
+  await box.press("#");
+  assert.equal((await point.openWithVoucher(code))?.refused, "terminal-busy");
+  await box.press("*");
+  await box.shows(/Hold up your card/);
+  assert.equal(await point.openWithVoucher(code), undefined);
+  await box.shows(/Credit left €1\.00 Start/);
 });

@@ -1,5 +1,6 @@
 // A valid request for each route that admits the administrator of one site or department. They are sent in this
 // order, so a request may use what an earlier one made.
+import { voucherIndex } from "../../../../daemon/features/vouchers/index.ts";
 import { testStart } from "../../../fakes/clock.ts";
 import { removalTrials, setUpTrials } from "./set-up-trials.ts";
 import { stagedTrials } from "./staged-trials.ts";
@@ -136,6 +137,17 @@ const moneyTrials: Trials = {
   }),
   ...all(["POST /tills/{till}/receipts", "POST /tills/{till}/reversals"], ofPayment),
   "POST /tills/{till}/payouts": ({ login }) => ({ body: { login, ...sum } }),
+  "POST /tills/{till}/vouchers": ({ box, digits: code }) => {
+    const batch = { id: "coins-hall", title: "Hall", count: 1, madeAt: 0, by: "box" };
+    const voucher = { batch: batch.id, amount: 100 };
+    box.world.apply(
+      new Map<string, object>([
+        [`/q/voucher-batch/${batch.id}`, batch],
+        [`/q/voucher/${voucherIndex(box.deps.secrets, code)}`, voucher],
+      ]),
+    );
+    return { body: { code }, isOwn: true };
+  },
   "POST /tills/{till}/deposits": () => ({ body: { cash: 10_000 }, isOwn: true }),
   "POST /tills/{till}/count": () => ({ body: { cash: 0 }, isOwn: true }),
 };

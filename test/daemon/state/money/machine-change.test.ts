@@ -48,6 +48,19 @@ function createMachine() {
   const batch = { id: till, title: "Hall" };
   return {
     pay,
+    /** Types a voucher of this batch at the machine's terminal. */
+    redeem(id: string, amount: number) {
+      const voucher = `card-${++commands}`;
+      world.from = box;
+      world.must({
+        name: "add-vouchers",
+        by: operator,
+        batch: { id, title: id },
+        cards: [{ index: voucher, amount: money(amount) }],
+      });
+      world.from = otherBox;
+      return send({ name: "redeem-voucher", ...next(), user, voucher, changeAt: till });
+    },
     coins: (amount: number) => send({ name: "pay-out-cash", ...next(), till, user, amount: money(amount) }),
     voucher: (amount: number) =>
       send({ name: "give-voucher", ...next(), user, batch, voucher: `v-${commands}`, atMost: money(amount) }),
@@ -67,4 +80,16 @@ test("an observer reverts a bank card payment, unless it has given change for it
   assert.deepEqual([pay(user, 2_000, "card").takeBack(), voucher(100)], ["done", "browser-needed"]);
   const second = pay(user, 2_000, "card");
   assert.deepEqual([voucher(100), second.takeBack()], ["done", "browser-needed"]);
+});
+
+test("an observer's terminal takes only change, up to its daily limit, and can give that much back", () => {
+  const { redeem, voucher } = createMachine();
+  assert.deepEqual(
+    [redeem("sold", 500), redeem("coins-hall", 5_000_000)],
+    ["voucher-not-here", "box-takes-no-more"],
+  );
+  assert.deepEqual(
+    [redeem("coins-hall", 500), voucher(600), voucher(500)],
+    ["done", "browser-needed", "done"],
+  );
 });

@@ -1,0 +1,80 @@
+// Tests that what a visitor leaves of an online payment goes back to their card, once.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { startStripe } from "../../../../daemon/demo/payments/stripe-server.ts";
+import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
+import { money } from "../../../../daemon/domain/money/money.ts";
+import { isRefusal } from "../../../../daemon/domain/refusal.ts";
+import { by, contract, createPaymentFixture, createStripeFixture, onlyPayment } from "./payment-fixture.ts";
+
+const user = "u-visitor" as UserId;
+
+/** A visitor has paid 0.75 by Stripe, and has 0.155 left. */
+async function payAsVisitor(t: TestContext) {
+  const stripe = await startStripe();
+  t.after(() => stripe[Symbol.asyncDispose]());
+  const it = await createStripeFixture(t, stripe);
+  stripe.now = it.now;
+  const { world, deps } = it.box;
+  const visit = { login: "visit-1", displayName: "Guest", language: "en", index: "i", digits: 8 };
+  world.must({ name: "begin-visit", by, user, ...visit, session: { hash: "h", address: "", agent: "" } });
+  const page = { origin: "http://quoin.local", notified: "http://quoin.local", purpose: "Copies" };
+  const begun = await it.boxes[0].act("begin", {
+    user,
+    contract,
+    amount: money(7_500),
+    ...page,
+    language: "en",
+  });
+  assert.ok(!isRefusal(begun));
+  onlyPayment(stripe).end = "paid";
+  await it.boxes[0].act("ask", { payment: begun.payment, user });
+  world.must({ name: "adjust", by, id: "spent" as CommandId, user, amount: money(-5_950), reason: "Copies" });
+  return {
+    ...it,
+    stripe,
+    refunded: () => (onlyPayment(stripe).refunds ?? []).map(({ cents }) => cents),
+    left: () => deps.accounting.query({ name: "user-credit", user })?.balance,
+    end: () => world.must({ name: "close-user", by, user, jobs: [], reason: "account ended" }),
+    sweep: () => Promise.all(it.boxes.map((box) => box.refundRests())),
+  };
+}
+
+test("the whole cents of a rest go back to the card when the visit ends, once for two boxes", async (t) => {
+  const { sweep, refunded, left, end, wait, boxes } = await payAsVisitor(t);
+  await sweep();
+  assert.deepEqual([refunded(), left()], [[], 1_550]);
+  end();
+  await sweep();
+  await sweep();
+  wait(25 * 3_600_000);
+  await boxes[0].review();
+  assert.deepEqual([refunded(), left()], [[15], 50]);
+});
+
+test("a refund that the provider refuses stays credit, and is tried three times", async (t) => {
+  const { boxes, stripe, refunded, left, end, box } = await payAsVisitor(t);
+  stripe.forbidden.push("/v1/refunds");
+  end();
+  for (let sweeps = 0; sweeps < 5; sweeps++) await boxes[0].refundRests();
+  assert.deepEqual([refunded(), left()], [[], 1_550]);
+  assert.equal(box.world.rows.filter((row) => "means" in row && row.means === "reversal").length, 6);
+});
+
+test("a rest that becomes a voucher while the provider is asked is not refunded too", async (t) => {
+  const { boxes, refunded, left, end, box, open } = await payAsVisitor(t);
+  end();
+  const { accounting } = box.deps;
+  const batch = { id: "visits-2026-01", title: "Rests" };
+  const execute: typeof accounting.execute = (command) => {
+    box.world.execute({ name: "give-voucher", by, id: "rest" as CommandId, user, batch, voucher: "v" });
+    return accounting.execute(command);
+  };
+  await open("box-3", { accounting: { ...accounting, execute } }).refundRests();
+  assert.deepEqual([refunded(), left(), boxes[0].refunds(contract)], [[], 0, true]);
+});
+
+test("PayZen and PayFiP promise no refund", async (t) => {
+  for (const provider of ["payzen", "payfip"])
+    assert.equal((await createPaymentFixture(t, provider, {})).boxes[0].refunds(contract), false);
+});

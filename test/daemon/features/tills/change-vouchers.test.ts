@@ -1,0 +1,120 @@
+// Tests vouchers at the cash desk: change is paid out once, and nothing that was sold or given becomes cash.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
+import { listVat } from "../../../../daemon/domain/money/vat.ts";
+import { totalAmount } from "../../../../daemon/domain/sum.ts";
+import { deriveLeftoverVoucherCode } from "../../../../daemon/features/vouchers/index.ts";
+import { keys } from "../../../../daemon/state/keys.ts";
+import {
+  cookieOf,
+  type Endpoint,
+  requestApi,
+  signInBrowser,
+  startFurnishedApi,
+} from "../../http/api-fixture.ts";
+
+/** Two desks that may pay out, each with 20.00, where VAT of 20 % is due with payments. */
+async function startDesks() {
+  const it = await startFurnishedApi();
+  it.box.config.visits = { ...it.box.config.visits, open: true };
+  let requests = 0;
+  const send = async (who: Endpoint, line: string, body?: object, key = `request-${++requests}`) => {
+    const [method = "", path] = line.split(" ");
+    return (await requestApi(who, method, `/api/v1/${path}`, { body, headers: { "idempotency-key": key } }))
+      .json;
+  };
+  const carl = await signInBrowser(it, "carl", ["cashier"]);
+  await send(it.socket, "PUT ledger/vat-rule", { due: "payment", permille: 200 });
+  for (const till of ["north", "south"]) {
+    await send(it.socket, `PUT tills/${till}`, { paysOut: true });
+    await send(carl, `POST tills/${till}/opening`, { float: 200_000 });
+  }
+  return {
+    it,
+    send,
+    carl,
+    find: async (code: string) => (await send(carl, `GET tills/north/people?search=${code}`)).voucher,
+    cash: async () =>
+      (await send(carl, "GET tills")).tills.map(({ held }: { held: { cash: number } }) => held.cash),
+    /** Returns the voucher that a visitor gets for a voucher of theirs, or else for 1.20 paid at the desk. */
+    async leaveRest(code?: string): Promise<string> {
+      const begun = await requestApi({ url: it.api.addresses.http }, "POST", "/api/v1/visits", { body: {} });
+      const visitor = {
+        url: it.api.addresses.http,
+        headers: { cookie: cookieOf(begun), "quoin-csrf": begun.json.csrf },
+      };
+      if (code) await send(visitor, "POST me/vouchers", { code });
+      else await send(carl, "POST tills/north/payments", { login: begun.json.login, amount: 12_000 });
+      return (await send(visitor, "POST me/visit/voucher", {})).code;
+    },
+    [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
+  };
+}
+
+test("change is paid once although two desks and a repeated request ask, and leaves no VAT and no credit", async () => {
+  await using desks = await startDesks();
+  const { it, send, carl, find, cash } = desks;
+  const code = await desks.leaveRest();
+  assert.match(code, /^\d{4}-\d{4}-\d{4}$/);
+  assert.deepEqual(await find(code), { amount: 12_000, state: "change", copiers: [] });
+  const pay = (till: string) => send(carl, `POST tills/${till}/vouchers`, { code }, `pay-at-${till}`);
+  assert.deepEqual(await pay("south"), { amount: 12_000, receipt: "south-1" });
+  const [again, other] = await Promise.all([pay("south"), pay("north")]);
+  assert.deepEqual(
+    [again.receipt, other.code, (await find(code)).state],
+    ["south-1", "voucher-used", "used"],
+  );
+  assert.deepEqual(await cash(), [212_000, 188_000]);
+  const rows = it.box.world.rows.filter(isMoneyRow).filter(({ login }) => login.startsWith("visit-"));
+  assert.deepEqual(
+    rows.map((row) => [row.legs[0]?.amount, totalAmount(listVat(row))]),
+    [
+      [12_000, 2_000],
+      [-12_000, -2_000],
+      [12_000, 2_000],
+      [-12_000, -2_000],
+    ],
+  );
+});
+
+test("change stays valid after a desk has refused it, and its batch cannot be canceled", async () => {
+  await using desks = await startDesks();
+  const { it, send, carl, find } = desks;
+  const code = await desks.leaveRest();
+  await send(it.socket, "PUT tills/north", { paysOut: false });
+  assert.equal((await send(carl, "POST tills/north/vouchers", { code })).code, "till-keeps-cash");
+  await send(carl, "POST tills/south/deposits", { cash: 195_000 });
+  assert.equal((await send(carl, "POST tills/south/vouchers", { code })).code, "bad-input");
+  const [batch] = (await send(it.socket, "GET vouchers")).batches;
+  assert.equal((await send(it.socket, `DELETE vouchers/${batch.id}`)).code, "voucher-owed");
+  assert.equal((await find(code)).state, "change");
+});
+
+test("a sold or given voucher is not paid out, nor is the voucher that a visitor makes of it", async () => {
+  await using desks = await startDesks();
+  const { it, send, carl, find, leaveRest } = desks;
+  const make = async (creditAs: string): Promise<string[]> =>
+    (await send(it.socket, "POST vouchers", { title: "Cards", amount: 50_000, count: 2, creditAs })).codes;
+  const [[sold = "", exchanged], [given = ""]] = [await make("taken"), await make("offered")];
+  for (const code of [sold, given, await leaveRest(await leaveRest(exchanged))]) {
+    assert.equal((await find(code)).state, "prepaid");
+    assert.equal((await send(carl, "POST tills/north/vouchers", { code })).code, "voucher-not-here");
+  }
+  assert.deepEqual(await desks.cash(), [200_000, 200_000]);
+});
+
+test("change from before an upgrade keeps its letters, and is paid once every box can", async () => {
+  await using desks = await startDesks();
+  const { it, send, carl } = desks;
+  const { world, deps } = it.box;
+  const meta = world.records.get(keys.meta)?.value as object;
+  world.apply(new Map([[keys.meta, { ...meta, level: 4 }]]));
+  const code = await desks.leaveRest();
+  const [command = ""] = world.rows.at(-1)?.id.split(/\/\d+$/) ?? [];
+  assert.equal((await send(carl, "POST tills/north/vouchers", { code })).code, "upgrade-under-way");
+  world.apply(new Map([[keys.meta, meta]]));
+  assert.match(code, /[A-Z]/);
+  assert.equal(deriveLeftoverVoucherCode(deps, command), code.replaceAll("-", ""));
+  assert.equal((await send(carl, "POST tills/north/vouchers", { code })).amount, 12_000);
+});
