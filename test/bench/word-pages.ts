@@ -1,5 +1,5 @@
 // Draws Word files from a folder and compares their pages here with the number that each states.
-// `node test/bench/word-pages.ts FOLDER [--seed TEXT] [--count N] [--keep FOLDER]`; --keep saves the PDFs.
+// `npm run bench:word -- FOLDER [--seed TEXT] [--count N] [--keep FOLDER]`; --keep saves the PDFs.
 import { createHash } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -35,6 +35,6 @@ test("the portal and the terminal name another number of pages and a replaced fo
   await screen.card();
   await screen.waitForElement(screen.page.getByText(notice));
   await screen.picture("reflow-terminal");
-  await pressKeys(box, "#");
+  await pressKeys(box, "##");
   assert.equal((await waitForEndedJobs(box))[0]?.charged, 500);
 });

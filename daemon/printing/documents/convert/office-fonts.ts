@@ -8,7 +8,8 @@ const styles = ["Regular", "Italic", "Bold", "BoldItalic"] as const;
 
 /**
  * Fonts that have no free twin get a scaled copy of another. `scales` are by style, and make a line of text as long
- * as in the original. `ascent` and `descent` are the original's, in ems. `name` is as long as `source`. LibreOffice takes Caladea for Cambria before it asks fontconfig, unless a font has that name.
+ * as in the original. `ascent` and `descent` are the original's, in ems. `name` is as long as `source`.
+ * LibreOffice takes Caladea for Cambria before it asks fontconfig, unless a font has that name.
  */
 const scaledFonts = [
   { name: "QuoinAp", source: "Carlito", scales: [1.053, 1.06, 1.085, 1.085], ascent: 0.939, descent: 0.282 },

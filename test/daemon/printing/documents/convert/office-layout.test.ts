@@ -1,4 +1,4 @@
-// Tests what is on the pages of office documents: equations, fonts, dates, numbers and paper.
+// Tests what is on the pages of office documents: equations, charts, fonts, dates, numbers and paper.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";
@@ -10,7 +10,13 @@ import { createHeldDocument } from "../../../../../daemon/printing/documents/ins
 import { createInspection } from "../../../../../daemon/printing/documents/inspect/inspector-pool.ts";
 import { systemClock } from "../../../../../daemon/runtime/clock.ts";
 import { setPlaceUsage } from "../../../../../daemon/words/place-usage.ts";
-import { compoundFile, regionalWorkbook, wordDocument, wordLine } from "../../../../fixtures/office-bytes.ts";
+import {
+  compoundFile,
+  regionalWorkbook,
+  wordChart,
+  wordDocument,
+  wordLine,
+} from "../../../../fixtures/office-bytes.ts";
 import { zipFile } from "../../../../fixtures/zip-bytes.ts";
 import { machineSandbox } from "../../../../setup/sandbox.ts";
 import { needs } from "../../../../setup/tools.ts";
@@ -71,6 +77,20 @@ test("a fraction from Word's equation editor is drawn, its numerator above its d
     const pixels = page.rgb.subarray(3 * (row + Math.floor(left / 2)), 3 * (row + Math.ceil(right / 2)));
     assert.ok(Math.min(...pixels) < 200);
   }
+});
+
+test("a chart is drawn with its labels, and its bars in proportion", { skip }, async () => {
+  const { pdf, words } = await print(wordChart());
+  assert.deepEqual(
+    words.map(({ text }) => text),
+    ["Mai", "Juin"],
+  );
+  const [{ width, height, rgb } = assert.fail()] = await renderPages(pdf);
+  const [may = 0, june = 0] = words.map(({ left, right }) => {
+    const column = Array.from({ length: height }, (_, y) => 3 * (y * width + Math.round((left + right) / 4)));
+    return column.filter((at) => rgb[at] === 255 && rgb[at + 1] === 0).length;
+  });
+  assert.ok(may > 20 && Math.abs(june - 2 * may) <= 3, `${may} and ${june} pixels`);
 });
 
 test("where LibreOffice lacks Math, a document with an equation is refused", async () => {
