@@ -16,7 +16,7 @@ export const deriveVoucherCodes = (
 ): Promise<string[]> =>
   mapInTurns(Array(count).keys(), (i) => createVoucherCode(digest(mac(`voucher ${batch} ${i}`))));
 
-export interface VoucherParts {
+interface VoucherParts {
   readonly accounting: Pick<Accounting, "query">;
   readonly secrets: Pick<Secrets, "mac">;
 }

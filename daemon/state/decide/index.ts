@@ -14,7 +14,7 @@ import { type AnyCommandEntry, findCommandEntry } from "./command-list.ts";
 import { listEffects } from "./access/effect-table.ts";
 import { checkNoEscalation } from "./access/escalation.ts";
 import { checkObserverAuthority } from "./boxes/observer-permissions.ts";
-import { checkOperatorPermission } from "./access/operator-permissions.ts";
+import { checkOperatorPermission, paysOutVoucher } from "./access/operator-permissions.ts";
 import { checkNamedInReach, checkRowsInReach } from "./access/operator-reach.ts";
 import { findLimitedReach } from "./access/limited-reach.ts";
 import { fingerprintOf, isRecordedAsExecuted, rebuildOutcome } from "./repeated-commands.ts";
@@ -110,7 +110,7 @@ function decideWithinSafeguards(command: Command, context: DecisionContext): Out
 function authorizeAndDecide(command: Command, { entry, view }: DecisionContext): Outcome {
   const observer = typeof entry.observer === "function" ? entry.observer(command) : entry.observer;
   const permission = typeof entry.permission === "function" ? entry.permission(command) : entry.permission;
-  const reach = findLimitedReach(command, permission, view);
+  const reach = paysOutVoucher(command) ? undefined : findLimitedReach(command, permission, view);
   const outcome =
     checkObserverAuthority(command, observer, view) ??
     checkOperatorPermission(command, permission, view) ??

@@ -95,14 +95,17 @@ function locksSelfOut(command: Command, { id }: User): boolean {
   return losesAdministrator || Object.values(scope).some((units) => units.length > 0) || (endsAt ?? 0) > 0;
 }
 
+/** A voucher is its bearer's at any site. It is paid whole, so the visit that it passes through keeps its balance. */
+export const paysOutVoucher = (command: Command): boolean =>
+  command.name === "pay-out-cash" && Boolean(command.voucher);
+
 /** Lists the users whom a command affects, with undefined for an unknown user or an unowned job. */
 function listAffectedUsers(
   command: Command,
   view: View,
 ): readonly (Pick<User, "site" | "department"> | undefined)[] {
   if (command.name === "add-user") return [command];
-  // A voucher is its bearer's, and only passes through the visit.
-  if (command.name === "pay-out-cash" && command.voucher) return [];
+  if (paysOutVoucher(command)) return [];
   const person = (id: UserId | undefined): User | undefined =>
     id === undefined ? undefined : view.get(keys.user(id));
   const owner = (id: JobId): User | undefined =>

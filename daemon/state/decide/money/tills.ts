@@ -331,8 +331,7 @@ function payOutCash(
   const redeemed =
     voucher && redeemVoucher({ name: "redeem-voucher", by, id, user, voucher, changeAt: name }, view);
   if (isRefusal(redeemed)) return redeemed;
-  if (redeemed && amount > redeemed.amount)
-    return badInput("amount", "most-money", { total: redeemed.amount });
+  if (redeemed && amount !== redeemed.amount) return refuse("command-conflict");
   // Only money that the user paid in can be paid out, not granted credit.
   const own = ownMoney(view.get(keys.account(userAccount(command.user))) ?? { balance: money(0) });
   if (amount > own)

@@ -91,6 +91,20 @@ test("change stays valid after a desk has refused it, and its batch cannot be ca
   assert.equal((await find(code)).state, "change");
 });
 
+test("a cashier who is limited to a site pays out change too", async () => {
+  await using desks = await startDesks();
+  const { it, send } = desks;
+  const code = await desks.leaveRest();
+  await send(it.socket, "PUT sites/annex", {});
+  await send(it.socket, "PUT tills/annex", { paysOut: true });
+  const nora = await signInBrowser(it, "nora", ["cashier"], { sites: ["annex"] });
+  await send(nora, "POST tills/annex/opening", { float: 200_000 });
+  assert.deepEqual(await send(nora, "POST tills/annex/vouchers", { code }), {
+    amount: 12_000,
+    receipt: "annex-1",
+  });
+});
+
 test("a sold or given voucher is not paid out, nor is the voucher that a visitor makes of it", async () => {
   await using desks = await startDesks();
   const { it, send, carl, find, leaveRest } = desks;
