@@ -11,6 +11,7 @@ import {
 } from "../cluster/index.ts";
 import type { Account } from "./domain/money/account.ts";
 import type { ConversionEngine } from "./domain/jobs/conversion-plan.ts";
+import { assert } from "./domain/bug.ts";
 import { defined } from "./domain/defined.ts";
 import type { AccountId, BoxId, JobId, UserId } from "./domain/ids.ts";
 import type { Job } from "./domain/jobs/job.ts";
@@ -31,6 +32,7 @@ import { listTextWrites, parseStored } from "./state/long-records.ts";
 import { People } from "./state/people.ts";
 import { type Answer, answerQuery, type Query, type QueryName } from "./state/queries.ts";
 import type { StateReader } from "./state/reader.ts";
+import { type DecideLocally, startRehearsal } from "./state/rehearsal.ts";
 import { prepareRights } from "./state/rights.ts";
 import { hasTables } from "./state/tables.ts";
 
@@ -43,6 +45,8 @@ export interface Accounting {
   execute<N extends CommandName>(command: Command<N>, browserToken?: string): Promise<Outcome<N>>;
   /** Answers a query synchronously from this box's copy of the state. */
   query<N extends QueryName>(query: Query<N>): Answer<N>;
+  /** Begins a rehearsal, whose commands are decided as real ones are, and stored nowhere. */
+  rehearse(browserToken?: string): Accounting;
   /**
    * Calls `listener` for every change committed from now on, and returns an unsubscribe function. The
    * listener must not throw or block.
@@ -61,6 +65,7 @@ export interface Accounting {
 export const withBrowserToken = (accounting: Accounting, browserToken: string): Accounting => ({
   execute: (command) => accounting.execute(command, browserToken),
   query: (query) => accounting.query(query),
+  rehearse: () => accounting.rehearse(browserToken),
   follow: (listener) => accounting.follow(listener),
   rows: (limit) => accounting.rows(limit),
   get revision() {
@@ -129,6 +134,8 @@ export interface AccountingDeps extends Pick<StateReader, "isBoxSilent"> {
   readonly domains?: Domains;
   /** Throws Unavailable when nothing was written, Ambiguous when the outcome is unknown. */
   readonly propose: (command: Command, browserToken?: string) => Promise<DecidedOutcome<Outcome>>;
+  /** Decides the commands of rehearsals. */
+  readonly decide?: DecideLocally;
   /** Called for each command that is refused. */
   readonly onRefusal?: (command: Command, code: RefusalCode) => void;
   /** Sleeps between polls while the local copy catches up. */
@@ -204,6 +211,24 @@ export class BoxAccounting implements Accounting {
 
   query<N extends QueryName>(query: Query<N>): Answer<N> {
     return answerQuery(query, this.#reader);
+  }
+
+  rehearse(browserToken?: string): Accounting {
+    const { replica, booked = replica, decide } = this.#deps;
+    assert(decide !== undefined, "a box that rehearses can decide");
+    const rehearsal = startRehearsal(this.#reader, (key) => booked.get(key), decide);
+    return {
+      execute: async <N extends CommandName>(command: Command<N>) => {
+        const outcome = rehearsal.execute(command as Command, browserToken);
+        await yieldToEventLoop();
+        return outcome as Outcome<N>;
+      },
+      query: (query) => answerQuery(query, rehearsal.reader),
+      rehearse: () => this.rehearse(browserToken),
+      follow: () => () => undefined,
+      rows: () => [],
+      revision: this.revision,
+    };
   }
 
   follow(listener: (fact: Fact) => void): () => void {

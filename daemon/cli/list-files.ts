@@ -6,13 +6,15 @@ import { usageError } from "./usage-error.ts";
 
 interface SkippedInput {
   readonly unused: readonly string[];
+  readonly needsApproval?: true;
   readonly refused: readonly { row: number; why: string }[];
 }
 
 /** Formats what an import did not use, and the rows that it refused. */
-export const formatSkippedInput = (say: Say, { unused, refused }: SkippedInput): Lines => [
+export const formatSkippedInput = (say: Say, { unused, refused, needsApproval }: SkippedInput): Lines => [
   unused,
-  refused.map(({ row, why }) => `${say("import.row", { row })} · ${why}`),
+  refused.map(({ row, why }) => (row === 0 ? why : `${say("import.row", { row })} · ${why}`)),
+  needsApproval && say("import.needs-approval"),
 ];
 
 /** Reads a file named on the command line; one that cannot be read is a usage error. */

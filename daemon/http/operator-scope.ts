@@ -93,7 +93,7 @@ export function restrictToReach<C extends Core>(core: C, limits: ScopeLimits): C
   };
 }
 
-function buildScope(core: Core, limits: ScopeLimits): OperatorScope {
+function buildScope(core: Pick<Core, "accounting">, limits: ScopeLimits): OperatorScope {
   const { accounting } = core;
   const { reach } = limits;
   const includesPrinter: OperatorScope["includesPrinter"] = (name) =>
@@ -141,6 +141,10 @@ function scopeAccounting(accounting: Accounting, scope: OperatorScope): Accounti
         : accounting.execute(command, token);
     },
     query: (query) => answerInScope(query, scope, (unscoped) => accounting.query(unscoped)),
+    rehearse: (token) => {
+      const rehearsed = accounting.rehearse(token);
+      return scopeAccounting(rehearsed, buildScope({ accounting: rehearsed }, scope));
+    },
     follow: (listener) => accounting.follow(listener),
     rows: refuseWholeLedger,
     get revision() {

@@ -3,26 +3,26 @@ import { badInput, type Refusal } from "../domain/refusal.ts";
 import type { RefusedCell } from "../runtime/sheets/table.ts";
 import type { UnusedParts } from "../runtime/sheets/unused.ts";
 import { fill, isKey, type Key, type Language, say } from "../words/index.ts";
+import { refusalSentence } from "../words/refusal-sentence.ts";
 
 const maxShown = 1000;
 const maxNamedRows = 50;
 
 /**
- * Describes the first thousand refused rows of an imported spreadsheet. The message that explains each
- * refusal is looked up among the translations under `prefix`, or else among the general ones under
- * `import.why`.
+ * Describes the first thousand refused rows of a list, by the texts under `prefix` or else under `import.why`. Rows
+ * that carry a command's refusal need the `currency`.
  */
 export const describeRefusedRows = (
   language: Language,
   prefix: "import.why" | "import.price" | "import.account" | "import.voucher" | "import.statement",
   refused: readonly RefusedCell<string>[],
+  { currency = "", limit = maxShown } = {},
 ): { row: number; why: string }[] =>
-  refused.slice(0, maxShown).map(({ row, why, what }) => {
+  refused.slice(0, limit).map(({ row, why, what, refusal }) => {
+    if (refusal) return { row, why: `${what} · ${refusalSentence(language, refusal, currency)}` };
     const specificKey = `${prefix}.${why}`;
-    return {
-      row,
-      why: fill(language, isKey(specificKey) ? specificKey : (`import.why.${why}` as Key), { what }),
-    };
+    const text = fill(language, isKey(specificKey) ? specificKey : (`import.why.${why}` as Key), { what });
+    return { row, why: /“”|«\s*»/.test(text) ? say(language, "import.why.empty") : text };
   });
 
 /** Refuses a list of which no row can be used, with the first row's reason or else with `detail`. */

@@ -60,6 +60,7 @@ function hideTitlesInState(accounting: Accounting, hidesTitlesOf: HidesTitlesOf)
       const hide: TitledQueries[N] = titled[query.name as N];
       return hide ? hide(accounting.query(query), query) : accounting.query(query);
     },
+    rehearse: (token) => hideTitlesInState(accounting.rehearse(token), hidesTitlesOf),
     follow: (listener) => accounting.follow(listener),
     rows: (limit) => accounting.rows(limit),
     get revision() {

@@ -34,7 +34,7 @@ import type { Log } from "../runtime/log.ts";
 import { endProcess } from "../runtime/machine.ts";
 import type { HashCost } from "../runtime/password-hashing.ts";
 import { newSalt, systemRandom } from "../runtime/random.ts";
-import { openSecrets } from "../runtime/secrets.ts";
+import { openSecrets, tokenHash } from "../runtime/secrets.ts";
 import { createSecurityEvents, type RecordSecurityEvent } from "../runtime/security-events.ts";
 import type { Shutdown } from "../runtime/shutdown.ts";
 import { TitleSeal } from "../runtime/title-seal.ts";
@@ -259,6 +259,8 @@ async function openAccounting(
     booked: engine.replica,
     now: clock.now,
     propose: guardMoney(access, parts.isDamaged),
+    decide: (command, read, token) =>
+      decide(command, read, { at: clock.now(), order: 0, box, ...(token && { session: tokenHash(token) }) }),
     isBoxSilent: (other) => engine.clustered?.neighbours.of(other)?.silent === true,
     onRefusal: (command, code) => {
       const job =

@@ -137,6 +137,9 @@ export const neverRightsFrom = 3;
 /** A list says whether its balances were taken, offered or carried over. */
 export const creditOriginsFrom = 3;
 
+/** A part of a payment from a list can be taken back. An older voter would refuse it. */
+export const partialReversalsFrom = 5;
+
 /** Audit rows hold the values before and after a change. */
 export const auditChangesFrom = 3;
 

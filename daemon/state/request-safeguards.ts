@@ -20,6 +20,8 @@ export function guardRequest(by: Actor, safeguards: Safeguards): Readonly<Guarde
   return request;
 }
 
+export const safeguardsOf = (by: Actor): Safeguards | undefined => requests.get(by)?.safeguards;
+
 /** Sends a command with the safeguards of its request, if it has any. */
 export async function sendGuarded<Sent extends { readonly outcome: unknown }>(
   command: Command,

@@ -81,6 +81,29 @@ test("if a new user's card number is taken, the form still adds the user, and sa
   assert.deepEqual([cards, code, balance], [1, true, 50_000]);
 });
 
+test("a list of payments needs a name, and its correction shows and books only the difference", {
+  skip,
+  timeout,
+}, async () => {
+  const { box } = await shared();
+  const file = join(box.data, "march.csv");
+  await writeFile(file, "login;amount\nines;7\nomar;8\nyann;3");
+  await box.quoin("import", file, "--credit-as", "taken", "--name", "Mars");
+  const { page, picture, assertAccessible } = await consoleOn("/admin/accounts");
+  await page.getByRole("button", { name: "Importer une liste" }).click();
+  await page.getByLabel("Ou collez une liste").fill("Identifiant;Montant\nines;12\nomar;8");
+  await page.getByRole("button", { name: "Lire la liste" }).click();
+  await page.getByRole("radio", { name: "Encaisser" }).check();
+  assert.ok(await page.getByRole("button", { name: /^Importer 0/ }).isDisabled());
+  await page.getByLabel("Nom de cette liste").fill("mars");
+  await page.getByText(/yann.:.0,00.€ au lieu de 3,00.€/).waitFor();
+  await picture("admin-import-correction");
+  await assertAccessible();
+  await page.getByRole("button", { name: /^Enregistrer 2,00/ }).click();
+  await page.getByText("18,00 € avant, 20,00 € maintenant.").waitFor();
+  assert.equal((await box.quoin("user", "show", "yann"))["balance"], 0);
+});
+
 test("the command line imports a user list, or only previews it", async (t) => {
   const { box } = await startHall(t);
   const file = join(box.data, "people.xlsx");

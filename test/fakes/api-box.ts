@@ -55,6 +55,7 @@ import type { Key, RecordOf } from "../../daemon/state/keys.ts";
 import { People } from "../../daemon/state/people.ts";
 import { answerQuery } from "../../daemon/state/queries.ts";
 import type { StateReader } from "../../daemon/state/reader.ts";
+import { rehearseIn } from "../daemon/state/stored-world.ts";
 import { box, World } from "../daemon/state/world.ts";
 import { stubBackups } from "./api-backups.ts";
 import { fakeBooks, fakePaymentBooks } from "./api-books.ts";
@@ -196,6 +197,14 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
       (await sendGuarded(command as Command, async (guarded) => ({ outcome: await propose(guarded) })))
         .outcome,
     query: (query) => answerQuery(query, reader),
+    rehearse: () => {
+      const rehearsal = rehearseIn(world, reader);
+      return {
+        ...accounting,
+        execute: async (command) => rehearsal.execute(command as Command) as never,
+        query: (query) => answerQuery(query, rehearsal.reader),
+      };
+    },
     follow: (listener) => {
       factListeners.add(listener);
       return () => factListeners.delete(listener);

@@ -57,6 +57,7 @@ export const slowFiles: ReadonlySet<string> = new Set([
   "test/daemon/features/leases/leases.test.ts",
   "test/daemon/features/lists/importer.test.ts",
   "test/daemon/features/lists/listed-credit.test.ts",
+  "test/daemon/features/lists/named-lists.test.ts",
   "test/daemon/features/lists/next-years-list.test.ts",
   "test/daemon/features/lists/school-year.test.ts",
   "test/daemon/features/reports/bad-input.test.ts",

@@ -152,7 +152,8 @@ function accountForSheet(
   const parts = findUnused(sheet, []);
   const columns = [...use.columns.values()].filter((column) => column !== undefined);
   const { unused } = describeUnused(language, { ...parts, columns, rows: use.unusedRows, otherSheets: [] });
-  const damaged = describeRefusedRows(language, "import.why", use.damaged).map(
+  const hidden = sheet.rows.flatMap(({ row, hidden }) => (hidden ? { row, why: "hidden", what: "" } : []));
+  const damaged = describeRefusedRows(language, "import.why", [...hidden, ...use.damaged]).map(
     ({ row, why }) => `${say(language, "import.row", { row })} · ${why}`,
   );
   const problems = [...damaged, ...draft.problems];

@@ -461,8 +461,8 @@ export const routes = defineRoutes("printers", {
   },
   "POST /api/v1/leases/{printer}/invoices/preview": {
     summary: {
-      en: "Read the figures of an invoice in PDF, Factur-X, CII, UBL, CSV or XLSX. Changes nothing",
-      fr: "Lire les chiffres d'une facture en PDF, Factur-X, CII, UBL, CSV ou XLSX. Ne change rien",
+      en: "Read the figures of an invoice in PDF, Factur-X, CII, UBL, CSV, XLSX or ODS. Changes nothing",
+      fr: "Lire les chiffres d'une facture en PDF, Factur-X, CII, UBL, CSV, XLSX ou ODS. Ne change rien",
     },
     ...changing,
     params,

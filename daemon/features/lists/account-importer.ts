@@ -7,18 +7,18 @@ import { defined } from "../../domain/defined.ts";
 import { yearlyAmount } from "../../domain/money/grant-plan.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import type { Money } from "../../domain/money/money.ts";
 import type { BudgetOwner } from "../../domain/limits/purse.ts";
 import type { Quota } from "../../domain/limits/quota.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
-import { sumMoney } from "../../http/approvals/request-size.ts";
+import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
+import type { Importing } from "../../http/previews.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import { openList } from "../../runtime/sheets/sheet-reader.ts";
 import { findUnused, type UnusedParts } from "../../runtime/sheets/unused.ts";
 import { budgetsFrom } from "../../state/feature-levels.ts";
 import { type Language, say } from "../../words/index.ts";
-import { type AccountPlan, type AccountStep, planAccounts } from "./account-plan.ts";
+import { type AccountStep, planAccounts } from "./account-plan.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import { type CreditSums, completeSums } from "./credit-sums.ts";
 import {
@@ -28,7 +28,7 @@ import {
   type AccountUnit,
   parseAccountList,
 } from "./shared-accounts.ts";
-import type { ImportRecords } from "./undo-records.ts";
+import { ImportRecords } from "./undo-records.ts";
 import { finishInTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
 
 export interface AccountImporterDeps extends Pick<Core, "clock" | "random" | "currency"> {
@@ -47,7 +47,7 @@ export interface AccountChoices {
   readonly span?: Span | undefined;
 }
 
-export interface AccountCounts {
+interface AccountResult {
   /** `added` counts new departments or activities; `changed` counts existing ones that get a budget. */
   readonly added: number;
   readonly changed: number;
@@ -60,12 +60,10 @@ export interface AccountCounts {
   readonly unused: UnusedParts;
   /** The budget totals: in the file, and in Quoin before and after the import. */
   readonly credit: CreditSums;
-}
-
-export interface AccountPreview extends AccountCounts {
+  readonly id: string;
   readonly columns: AccountList["table"]["columns"];
   /** What the import gives: the balances, or what the refills can give in a year. */
-  readonly gifts: { readonly amount: Money; readonly unlimited?: true };
+  readonly size: ActSize;
 }
 
 /** Users read per batch before yielding to the event loop. */
@@ -78,24 +76,17 @@ export class AccountImporter {
     this.#deps = context;
   }
 
-  /** Shows what an import would do, without changing anything. */
-  async preview(file: AsyncIterable<Uint8Array>, choices: AccountChoices): Promise<AccountPreview | Refusal> {
-    const parsed = await this.#parseAndPlan(file, choices);
-    return isRefusal(parsed)
-      ? parsed
-      : {
-          columns: parsed.list.table.columns,
-          unused: parsed.unused,
-          ...countsOf(parsed.plan),
-          gifts: giftsOf(parsed.plan, this.#deps.accounting.query({ name: "calendar" })),
-        };
+  /** Returns an importer that acts with the caller's session. */
+  within({ accounting, isRehearsal }: Importing): AccountImporter {
+    const records = isRehearsal ? new ImportRecords() : this.#deps.records;
+    return new AccountImporter({ ...this.#deps, accounting, records });
   }
 
   async run(
     file: AsyncIterable<Uint8Array>,
     by: Actor,
     choices: AccountChoices,
-  ): Promise<(AccountCounts & { readonly id: string }) | Refusal> {
+  ): Promise<AccountResult | Refusal> {
     const parsed = await this.#parseAndPlan(file, choices);
     if (isRefusal(parsed)) return parsed;
     const { plan } = parsed;
@@ -110,23 +101,33 @@ export class AccountImporter {
     }));
     const changed = plan.members.map(({ row: _row, login: _login, ...change }) => change);
     const refused = [...plan.refused];
-    let booked = 0;
+    const done: AccountStep[] = [];
+    let members = 0;
     await records.during(id, { added: [], changed, cards: [], units }, async () => {
       await forEachConcurrently(steps, async (step) => {
-        const outcome = await this.#applyStep(step, by, `import.${id}.${step.row}` as CommandId);
-        if (isRefusal(outcome)) refused.push({ row: step.row, why: "not-now", what: step.name });
-        else booked += step.added;
+        const refusal = await this.#applyStep(step, by, `import.${id}.${step.row}` as CommandId);
+        if (isRefusal(refusal)) refused.push({ row: step.row, why: "not-now", what: step.name, refusal });
+        else done.push(step);
       });
       await forEachConcurrently(plan.members, async ({ row, login, user, after }) => {
-        const joined = await accounting.execute({ name: "change-user", by, user, change: after });
-        if (isRefusal(joined)) refused.push({ row, why: "not-now", what: login });
+        const refusal = await accounting.execute({ name: "change-user", by, user, change: after });
+        if (isRefusal(refusal)) refused.push({ row, why: "not-now", what: login, refusal });
+        else members++;
       });
     });
+    const added = done.filter(({ isNew }) => isNew).length;
     return {
       id,
+      columns: parsed.list.table.columns,
       unused: parsed.unused,
-      ...countsOf({ ...plan, refused: refused.toSorted((a, b) => a.row - b.row) }),
-      credit: completeSums({ ...plan.credit, booked }),
+      added,
+      changed: done.length - added,
+      unchanged: plan.units.length - steps.length,
+      members,
+      unlimited: plan.unlimited,
+      refused: refused.toSorted((a, b) => a.row - b.row),
+      credit: completeSums({ ...plan.credit, booked: sumMoney(done.map((step) => step.added)) }),
+      size: { kind: "import", people: members, ...giftsOf(done, accounting.query({ name: "calendar" })) },
     };
   }
 
@@ -194,27 +195,10 @@ export class AccountImporter {
   }
 }
 
-const giftsOf = ({ units }: AccountPlan, calendar: Calendar): AccountPreview["gifts"] => ({
+const giftsOf = (
+  units: readonly AccountStep[],
+  calendar: Calendar,
+): Pick<ActSize, "amount" | "unlimited"> => ({
   amount: sumMoney(units.map(({ added, budget }) => Math.max(added, yearlyAmount(budget?.refill, calendar)))),
   ...(units.some(({ budget }) => budget?.unlimited) ? { unlimited: true } : {}),
 });
-
-const countsOf = ({
-  units,
-  members,
-  refused,
-  unlimited,
-  credit,
-}: AccountPlan): Omit<AccountCounts, "unused"> => {
-  const added = units.filter(({ isNew }) => isNew).length;
-  const changed = units.filter(({ isNew, budget, quota }) => !isNew && (budget || quota)).length;
-  return {
-    added,
-    changed,
-    unchanged: units.length - added - changed,
-    members: members.length,
-    unlimited,
-    refused,
-    credit,
-  };
-};

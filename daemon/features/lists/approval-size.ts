@@ -5,15 +5,15 @@ import { maxWithoutProof } from "../../domain/access/safeguards.ts";
 import type { User } from "../../domain/people/user.ts";
 import { type ActSize, sumMoney } from "../../http/approvals/request-size.ts";
 import { measureGifts } from "./listed-gifts.ts";
-import type { ImportPreview } from "./importer.ts";
-import type { YearPreview } from "./school-year.ts";
+import type { PlannedImport } from "./importer.ts";
+import type { PlannedYear } from "./school-year.ts";
 import type { ImportRecord } from "./undo-records.ts";
 import type { PersonRow } from "./user-import-plan.ts";
 
 /** `increase` is the net change of all balances. Debts in the list must not hide the credit that it gives. */
 async function measurePlan(
   core: Core,
-  { plan, credit }: ImportPreview,
+  { plan, credit }: PlannedImport,
   increase: number,
 ): Promise<Omit<ActSize, "kind">> {
   const due = credit?.due ?? [];
@@ -36,13 +36,14 @@ const changesSignIn = (user: User, { email, logins = [], cards, code, pin }: Per
   (email !== undefined && email !== user.email) ||
   logins.some((login) => !user.logins?.includes(login));
 
-export async function measureImport(core: Core, preview: ImportPreview): Promise<ActSize> {
-  return { kind: "import", ...(await measurePlan(core, preview, preview.credit?.sums.booked ?? 0)) };
+export async function measureImport(core: Core, planned: PlannedImport): Promise<ActSize> {
+  return { kind: "import", ...(await measurePlan(core, planned, planned.credit?.sums.booked ?? 0)) };
 }
 
-export async function measureSchoolYear(core: Core, preview: YearPreview): Promise<ActSize> {
-  const size = await measurePlan(core, preview, preview.after.credit - preview.before.credit);
-  return { kind: "school-year", ...size, people: size.people + preview.leavers.length };
+/** `granted` is the sum of the year's free credit. */
+export async function measureSchoolYear(core: Core, planned: PlannedYear, granted: number): Promise<ActSize> {
+  const size = await measurePlan(core, planned, (planned.credit?.sums.booked ?? 0) + granted);
+  return { kind: "school-year", ...size, people: size.people + planned.leavers.length };
 }
 
 /** Measures what undoing an import gives back: imported debts, former groups and unlimited credit. */

@@ -1,6 +1,7 @@
 // Finds in the ledger what earlier imports have booked. The ids of the ledger's rows are the only record of
 // that, so every box knows it for as long as the ledger is kept.
 import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
+import type { Grant } from "../../domain/money/grant.ts";
 import { isMoneyRow, movementOfRow, type Row } from "../../domain/money/ledger.ts";
 import { inTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
 import type { ListedAmount } from "./listed-amounts.ts";
@@ -11,6 +12,9 @@ export interface Booking {
   readonly at: number;
   /** True for a payment or a gift. */
   readonly isNewMoney?: boolean;
+  readonly reason?: string | undefined;
+  /** Set for a gift. */
+  readonly grant?: Grant | undefined;
 }
 
 export interface BookedCredit {
@@ -27,7 +31,13 @@ export function toBooking(rows: readonly Row[]): Booking | undefined {
   if (!row) return undefined;
   const movement = movementOfRow(row);
   const isNewMoney = movement === "top-up" || movement === "grant";
-  return { amount: row.legs[0]?.amount ?? 0, at: row.at, isNewMoney };
+  return {
+    amount: row.legs[0]?.amount ?? 0,
+    at: row.at,
+    isNewMoney,
+    reason: row.reason,
+    grant: row.grants?.[0],
+  };
 }
 
 /**
@@ -46,7 +56,7 @@ export function findCurrentBooking(
 }
 
 /**
- * The amounts of a list are booked under `list.OCCASION.FIRST.FILE.USER.AMOUNT.N`. A file that corrects or
+ * The amounts of a list without a name are booked under `list.OCCASION.FIRST.FILE.USER.AMOUNT.N`. A file that corrects or
  * extends an earlier one shares its `FIRST`.
  */
 export interface FileKey {

@@ -56,7 +56,7 @@ const headersByField: Readonly<Record<SyncedField, readonly string[]>> = {
     " ",
   ),
   credit:
-    "credit solde balance creditinitial creditrestant accountbalance openingbalance montant creditbalance soldeactuel currentbalance".split(
+    "credit solde balance creditinitial creditrestant accountbalance openingbalance montant amount amountpaid montantpaye montantverse versement somme creditbalance soldeactuel currentbalance".split(
       " ",
     ),
   limited: "limite limited restricted restrictedstatus compteLimite quota".toLowerCase().split(" "),

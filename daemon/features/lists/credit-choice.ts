@@ -11,6 +11,8 @@ export interface CreditChoice {
   readonly creditAs?: CreditOrigin | undefined;
   /** The last day of offered credit. */
   readonly creditUntil?: string | undefined;
+  /** The name by which a list of payments or gifts is known when it is corrected. */
+  readonly name?: string | undefined;
   /** Names an occasion, for which the list is booked even if an equal one was booked before. */
   readonly again?: string | undefined;
 }
@@ -19,9 +21,10 @@ export interface CreditChoice {
 export const isBookedPerList = ({
   creditAs,
   again,
+  name,
   from,
 }: CreditChoice & { readonly from: string }): boolean =>
-  again !== undefined || (from === "list" && (creditAs === "taken" || creditAs === "offered"));
+  (name ?? again) !== undefined || (from === "list" && (creditAs === "taken" || creditAs === "offered"));
 
 export interface CreditChoiceDeps extends SiteTime {
   readonly accounting: Pick<Accounting, "query">;
@@ -33,8 +36,10 @@ export interface CreditChoiceDeps extends SiteTime {
  */
 export function chooseCreditTerms(
   deps: CreditChoiceDeps,
-  { creditAs, creditUntil }: CreditChoice,
+  { creditAs, creditUntil, name, again }: CreditChoice,
 ): CreditTerms | Refusal {
+  if (name && (again || (creditAs !== "taken" && creditAs !== "offered")))
+    return badInput("name", "list-name");
   if (creditAs === "offered") return chooseGiftTerms(deps, creditUntil);
   if (creditUntil !== undefined) return badInput("until", "only-offered");
   if (creditAs === undefined) return {};

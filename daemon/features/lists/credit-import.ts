@@ -4,14 +4,15 @@ import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { sumBy } from "../../domain/sum.ts";
+import { sumBy, totalAmount } from "../../domain/sum.ts";
 import { flatMapInTurns, inTurns } from "../../runtime/event-loop.ts";
-import { bookCredit, type CreditTerms, undoCredit } from "../credit/index.ts";
+import { type CreditTerms, undoCredit } from "../credit/index.ts";
 import { type BookedCredit, isListBooking } from "./booked-lists.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import { type CreditPlan, type CreditRow, sumBalances } from "./credit-plan.ts";
 import { completeSums } from "./credit-sums.ts";
-import { creditProblemOf } from "./refused-rows.ts";
+import { bookDifference, isNamedBooking, readSeries, splitBookingId } from "./named-lists.ts";
+import { toRefusedCredit } from "./refused-rows.ts";
 import type { RefusedRow } from "./user-import-plan.ts";
 
 export interface CreditImportDeps extends BookedCredit {
@@ -30,7 +31,7 @@ interface CreditStep {
   readonly credit: ImportedCredit;
 }
 
-interface BookingTerms {
+export interface BookingTerms {
   readonly terms: CreditTerms;
   readonly by: Actor;
   /** The reason shown on the users' account statements. */
@@ -56,16 +57,15 @@ export async function bookCreditSteps(
   deps: CreditImportDeps,
   plan: CreditPlan,
   steps: readonly CreditStep[],
-  { terms, by, reason }: BookingTerms,
+  terms: BookingTerms,
 ): Promise<CreditOutcome> {
   const before = await sumBalances(deps, plan.logins);
   const failed: { row: CreditRow; id: CommandId; refusal: Refusal }[] = [];
   const due: CreditRow[] = [];
-  await forEachConcurrently(steps, async ({ row, credit: { user, amount, ...credit } }) => {
-    const id = credit.id as CommandId;
-    const outcome = await bookCredit(deps.accounting, terms, { by, id, user, amount: money(amount), reason });
-    if (isRefusal(outcome)) failed.push({ row, id, refusal: outcome });
-    else due.push(row);
+  await forEachConcurrently(steps, async ({ row, credit }) => {
+    const { booked, refusal } = await bookDifference(deps, credit, terms);
+    if (refusal) failed.push({ row, id: credit.id as CommandId, refusal });
+    if (booked !== 0) due.push({ ...row, amount: booked });
   });
   // Another import of the same list may have booked a row in the meantime.
   await deps.caughtUp();
@@ -73,28 +73,39 @@ export async function bookCreditSteps(
   const refused: RefusedRow[] = [];
   for await (const { row, id, refusal } of inTurns(failed)) {
     const booking = deps.findBooking(id);
-    if (booking?.amount === row.amount) already.push({ ...row, ...booking });
-    else refused.push({ row: row.row, why: creditProblemOf(refusal), what: row.login });
+    if (booking?.amount === row.amount) already.push({ ...row, at: booking.at });
+    else refused.push(toRefusedCredit(row, refusal));
   }
   const sums = completeSums({
     ...plan.sums,
     before,
     booked: sumBy(due, ({ amount }) => amount),
-    already: sumBy(already, ({ amount }) => amount),
+    already: plan.sums.already + sumBy(already.slice(plan.already.length), ({ amount }) => amount),
   });
-  return { sums, due, already, refused, overlap: plan.overlap };
+  return { sums, due: due.sort((a, b) => a.row - b.row), already, refused, overlap: plan.overlap };
 }
 
 /**
  * Reverses an imported credit. Returns undefined if it was never booked. Returns false if a payment or gift is no
- * longer covered, or if an opening balance has changed since.
+ * longer covered, or if an opening balance or a named list has changed since. `mark` ends the import's reasons.
  */
 export async function takeBackCredit(
-  { accounting, findBooking }: CreditImportDeps,
+  deps: CreditImportDeps,
   { user, id, amount }: ImportedCredit,
   { terms, by, reason }: BookingTerms,
+  mark: string,
 ): Promise<boolean | undefined> {
+  const { accounting, findBooking } = deps;
   if (!findBooking(id as CommandId)) return undefined;
+  if (isNamedBooking(id)) {
+    const [series, nth] = splitBookingId(id);
+    const bookings = readSeries(deps, series);
+    const since = bookings.slice(nth - 1);
+    const own = totalAmount(since.filter((booking) => booking.reason?.endsWith(mark)));
+    if (own === 0) return undefined;
+    const back = { user, id: `${series}${bookings.length + 1}`, amount: -own };
+    return own === totalAmount(since) && !(await bookDifference(deps, back, { terms, by, reason })).refusal;
+  }
   const { reserved = 0, balance = 0, own = 0 } = accounting.query({ name: "user-credit", user }) ?? {};
   // The command that takes a gift back checks by itself that the gift is unspent.
   const isUnspent = isListBooking(id) ? terms.origin === "offered" || own >= amount : balance === amount;

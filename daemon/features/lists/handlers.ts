@@ -2,99 +2,111 @@
 import type { PriceName } from "../../domain/ids.ts";
 import { pricesAt } from "../../domain/jobs/price.ts";
 import type { Core } from "../../core.ts";
+import { defined } from "../../domain/defined.ts";
 import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
 import type { User } from "../../domain/people/user.ts";
 import { badInput, isRefusal } from "../../domain/refusal.ts";
 import { withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
-import type { Handlers } from "../../http/handler.ts";
+import type { Call, Handlers } from "../../http/handler.ts";
+import { type Importing, markIfHeld, rehearse } from "../../http/previews.ts";
 import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
 import { openList } from "../../runtime/sheets/sheet-reader.ts";
 import { findUnused } from "../../runtime/sheets/unused.ts";
-import { tariffsFrom } from "../../state/feature-levels.ts";
-import { parsePriceList, withStaleRemoved } from "../printers/index.ts";
-import type { AccountChoices } from "./account-importer.ts";
+import { parsePriceList, savePrice, withStaleRemoved } from "../printers/index.ts";
+import { priceRoutes } from "../printers/routes.ts";
 import { measureImport, measureSchoolYear, measureUndo } from "./approval-size.ts";
 import { buildImportPreview, describeImportResult, maxShownRows } from "./import-view.ts";
+import { requireColumns } from "./importer.ts";
 import { FreeLogins, loadTransliteration, toNameLogin } from "./made-logins.ts";
 import type { routes } from "./routes.ts";
 import type { ListsContext } from "./service.ts";
-import { sayCreditReason, toImportChoices, toYearChoices } from "./year-choices.ts";
+import { toImportChoices, toYearChoices } from "./year-choices.ts";
 
 const maxNamedLeavers = 100;
 
 export const handlers: Handlers<typeof routes, ListsContext> = {
   // Imports users from a list, for the console and the command line.
 
-  "POST /api/v1/imports/preview": async (context, { document, query, language }) => {
-    const preview = await context.importer.within(context).preview(document, toImportChoices(query));
-    return isRefusal(preview) ? preview : buildImportPreview(context, preview, language);
+  "POST /api/v1/imports/preview": async (context, { document, query, by, language }) => {
+    const importer = context.importer.within(rehearse(context));
+    const choices = toImportChoices(query, language);
+    const planned = await importer.plan(document, choices);
+    if (isRefusal(planned)) return planned;
+    const { added: newcomers, changed, refused } = planned.plan;
+    // A source is synchronised, not imported, so its list is only read here.
+    if (query.source !== undefined)
+      return buildImportPreview(
+        context,
+        planned,
+        { ...planned, newcomers, refused, changed: changed.length },
+        language,
+      );
+    return {
+      ...buildImportPreview(context, planned, await importer.carryOut(planned, by, choices), language),
+      ...markIfHeld(context, await measureImport(context, planned)),
+    };
   },
 
   "POST /api/v1/imports": {
-    measure: async (context, { document, query }) => {
-      const preview = await context.importer.within(context).preview(document, toImportChoices(query));
-      return isRefusal(preview) ? undefined : measureImport(context, preview);
+    measure: async (context, { document, query, language }) => {
+      const planned = await context.importer.within(context).plan(document, toImportChoices(query, language));
+      return isRefusal(planned) ? undefined : measureImport(context, planned);
     },
     handle: async (context, { document, query, by, language }) => {
-      const imported = await context.importer.within(context).run(document, by, {
-        ...toImportChoices(query),
-        reason: sayCreditReason(query, language),
-      });
+      const imported = await context.importer
+        .within(context)
+        .run(document, by, toImportChoices(query, language));
       return isRefusal(imported) ? imported : describeImportResult(context, imported, language);
     },
   },
 
-  "POST /api/v1/imports/accounts/preview": async ({ accountImporter }, { document, query, language }) => {
-    const preview = await accountImporter.preview(document, toAccountChoices(query));
-    if (isRefusal(preview)) return preview;
-    const { gifts: _gifts, ...shown } = preview;
-    return {
-      ...shown,
-      ...describeUnused(language, preview.unused),
-      columns: preview.columns.map((column) => ({ ...column })),
-      refused: describeRefusedRows(language, "import.account", preview.refused),
-    };
+  "POST /api/v1/imports/accounts/preview": async (context, call) => {
+    const result = await importAccounts(rehearse(context), call);
+    if (isRefusal(result)) return result;
+    return { ...result.counts, columns: [...result.columns], ...markIfHeld(context, result.size) };
   },
 
   "POST /api/v1/imports/accounts": {
-    measure: async ({ accountImporter }, { document, query }) => {
-      const preview = await accountImporter.preview(document, {
-        fields: query.columns,
-        kind: query.kind,
-        span: query.span,
-      });
-      return isRefusal(preview) ? undefined : { kind: "import", people: preview.members, ...preview.gifts };
+    measure: async (context, call) => {
+      const result = await importAccounts(rehearse(context), call);
+      return isRefusal(result) ? undefined : result.size;
     },
-    handle: async ({ accountImporter }, { document, query, by, language }) => {
-      const imported = await accountImporter.run(document, by, toAccountChoices(query));
-      return isRefusal(imported)
-        ? imported
-        : {
-            ...imported,
-            ...describeUnused(language, imported.unused),
-            refused: describeRefusedRows(language, "import.account", imported.refused),
-          };
+    handle: async (context, call) => {
+      const result = await importAccounts(context, call);
+      return isRefusal(result) ? result : { id: result.id, ...result.counts };
     },
   },
 
-  "POST /api/v1/prices/preview": async ({ accounting, clock, currency }, { document, query, language }) => {
+  "POST /api/v1/prices/preview": async (context, { document, query, by, language }) => {
+    const { accounting, clock, currency } = context;
     const sheet = await openList(document, clock);
     if (isRefusal(sheet)) return sheet;
-    const { table, prices, refused } = parsePriceList(sheet.rows, currency, query.columns);
-    if (prices.length > maxShownRows) return badInput("file", "too-many", { n: maxShownRows });
-    const hasTariffs = accounting.query({ name: "level" }) >= tariffsFrom;
-    const tooEarly = prices.flatMap(({ row, name: what, tariff }) =>
-      tariff && !hasTariffs ? { row, why: "needs-update", what } : [],
-    );
+    const { table, ...list } = parsePriceList(sheet.rows, currency, query.columns);
+    if (list.prices.length > maxShownRows) return badInput("file", "too-many", { n: maxShownRows });
+    const rehearsal = rehearse(context);
+    const refused = [...list.refused];
+    const prices = [];
+    for (const { row, ...listed } of list.prices) {
+      const stored = accounting.query({ name: "price", price: listed.name as PriceName });
+      const price = { ...listed, ...withStaleRemoved(listed, stored && pricesAt(stored, clock.now())) };
+      // The client saves each price with this request.
+      const { name, a3, ...fields } = price;
+      const { body } = priceRoutes["PUT /api/v1/prices/{price}"];
+      const { data } = body.safeParse({ ...fields, sizes: { ...fields.sizes, ...defined({ a3 }) } });
+      const refusal = data && (await savePrice(rehearsal, name as PriceName, data, by));
+      if (!data) refused.push({ row, why: "out-of-range", what: name });
+      else if (isRefusal(refusal)) refused.push({ row, why: "no-price", what: name, refusal });
+      else prices.push(price);
+    }
     return {
       columns: [...table.columns],
-      prices: prices
-        .filter(({ tariff }) => hasTariffs || !tariff)
-        .map(({ row: _row, ...price }) => {
-          const stored = accounting.query({ name: "price", price: price.name as PriceName });
-          return { ...price, ...withStaleRemoved(price, stored && pricesAt(stored, clock.now())) };
-        }),
-      refused: describeRefusedRows(language, "import.price", [...refused, ...tooEarly]),
+      prices,
+      refused: describeRefusedRows(
+        language,
+        "import.price",
+        refused.sort((a, b) => a.row - b.row),
+        context,
+      ),
       ...describeUnused(language, findUnused(sheet, [table])),
     };
   },
@@ -141,18 +153,15 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
 
   // Preview and start a new school year.
 
-  "POST /api/v1/school-year/preview": async (context, { document, query, language }) => {
-    const choices = toYearChoices(query, language);
-    const preview = isRefusal(choices)
-      ? choices
-      : await context.schoolYear.within(context).preview(document, choices);
-    if (isRefusal(preview)) return preview;
-    const { leavers, granted, before, after } = preview;
-    const leaving = leavers.slice(0, maxNamedLeavers).map(({ login, name }) => ({ login, name }));
+  "POST /api/v1/school-year/preview": async (context, call) => {
+    const year = await startYear(rehearse(context), call);
+    if (isRefusal(year)) return year;
+    const { leavers, granted, before, after } = year.result;
     return {
-      ...buildImportPreview(context, preview, language),
+      ...buildImportPreview(context, year.planned, year.result, call.language),
+      ...markIfHeld(context, await measureSchoolYear(context, year.planned, year.grants)),
       leavers: leavers.length,
-      leaving,
+      leaving: leavers.slice(0, maxNamedLeavers).map(({ login, name }) => ({ login, name })),
       granted,
       before,
       after,
@@ -160,30 +169,45 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
   },
 
   "POST /api/v1/school-year": {
-    measure: async (context, { document, query, language }) => {
-      const choices = toYearChoices(query, language);
-      const preview = isRefusal(choices)
-        ? choices
-        : await context.schoolYear.within(context).preview(document, choices);
-      return isRefusal(preview) ? undefined : measureSchoolYear(context, preview);
+    measure: async (context, call) => {
+      const year = await startYear(rehearse(context), call);
+      return isRefusal(year) ? undefined : measureSchoolYear(context, year.planned, year.grants);
     },
-    handle: async (context, { document, query, by, language }) => {
-      const choices = toYearChoices(query, language);
-      const result = isRefusal(choices)
-        ? choices
-        : await context.schoolYear.within(context).run(document, by, choices);
-      return isRefusal(result) ? result : describeImportResult(context, result, language);
+    handle: async (context, call) => {
+      const year = await startYear(context, call);
+      if (isRefusal(year)) return year;
+      const { leavers, ...result } = year.result;
+      return { ...describeImportResult(context, result, call.language), left: leavers.length };
     },
   },
 };
 
-const toAccountChoices = ({
-  columns: fields,
-  ...rest
-}: { readonly columns?: AccountChoices["fields"] } & Omit<AccountChoices, "fields">) => ({
-  fields,
-  ...rest,
-});
+async function startYear(
+  context: ListsContext & Importing,
+  { document, query, by, language }: Call<(typeof routes)["POST /api/v1/school-year"]>,
+) {
+  const choices = toYearChoices(query, language);
+  if (isRefusal(choices)) return choices;
+  const year = context.schoolYear.within(context);
+  const read = await year.plan(document, choices);
+  const planned = context.isRehearsal ? read : requireColumns(read);
+  if (isRefusal(planned)) return planned;
+  const result = await year.carryOut(planned, by, choices);
+  return { planned, result, grants: result.granted * (query.amount ?? 0) };
+}
+
+async function importAccounts(
+  context: ListsContext,
+  { document, query, by, language }: Call<(typeof routes)["POST /api/v1/imports/accounts"]>,
+) {
+  const result = await context.accountImporter
+    .within(context)
+    .run(document, by, { ...query, fields: query.columns });
+  if (isRefusal(result)) return result;
+  const { id, columns, size, unused, ...counts } = result;
+  const refused = describeRefusedRows(language, "import.account", counts.refused, context);
+  return { id, columns, size, counts: { ...counts, refused, ...describeUnused(language, unused) } };
+}
 
 /** In a larger department, only this many people are compared. */
 const maxCompared = 100;

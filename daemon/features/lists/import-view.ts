@@ -3,8 +3,8 @@
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import { describeRefusedRows, describeUnused } from "../../http/refused-rows.ts";
-import { type Language, say } from "../../words/index.ts";
-import type { ImportPreview as ImporterPreview, ImportResult } from "./importer.ts";
+import type { Language } from "../../words/index.ts";
+import type { ImportResult, PlannedImport } from "./importer.ts";
 import type { CreditOutcome } from "./credit-import.ts";
 import type { CreditView } from "./routes/listed-credit.ts";
 import type { ListReading } from "./list-plan.ts";
@@ -14,23 +14,27 @@ import type { ReadingView } from "./routes/list-reading.ts";
 
 export const maxShownRows = 1000;
 
-/** Preview of an import for the API: its columns with examples, its counts, and the first refused rows. */
+type Outcome = Pick<ImportResult, "newcomers" | "changed" | "refused"> & { readonly credit?: CreditFigures };
+type CreditFigures = Omit<CreditOutcome, "refused">;
+
+/** Preview of an import for the API: its columns with examples, and the outcome of its rehearsal. */
 export const buildImportPreview = (
-  context: Pick<Core, "accounting">,
-  { columns, firstRows, plan, credit, reading }: ImporterPreview,
+  context: Pick<Core, "accounting" | "currency">,
+  { columns, firstRows, plan, reading }: PlannedImport,
+  { newcomers, changed, refused, credit }: Outcome,
   language: Language,
 ): ImportPreview => ({
   columns: [...columns],
   ...describeUnused(language, reading.unused),
-  added: plan.added.length,
-  changed: plan.changed.length,
+  added: newcomers.length,
+  changed,
   unchanged: plan.unchanged,
-  refused: describeRefusedRows(language, "import.why", plan.refused),
-  refusedInAll: plan.refused.length,
+  refused: describeRefusedRows(language, "import.why", refused, context),
+  refusedInAll: refused.length,
   ...(credit && describeCredit(credit)),
-  ...describeReading(context, reading, plan.added),
+  ...describeReading(context, reading, newcomers),
   ...describeEnds(plan),
-  ...describeListed({ columns, firstRows, plan }),
+  ...describeListed({ columns, firstRows, plan: { ...plan, added: newcomers } }),
 });
 
 const shownPerDepartment = 4;
@@ -41,7 +45,7 @@ function describeListed({
   columns,
   firstRows,
   plan,
-}: Pick<ImporterPreview, "columns" | "firstRows" | "plan">): Pick<ImportPreview, "sample" | "departments"> {
+}: Pick<PlannedImport, "columns" | "firstRows" | "plan">): Pick<ImportPreview, "sample" | "departments"> {
   const people = [...plan.added, ...plan.changed.map(({ to }) => to), ...plan.same].filter(
     ({ isOff }) => !isOff,
   );
@@ -66,7 +70,7 @@ function describeListed({
 
 /** Converts the result of an import or of a new school year for the API. */
 export const describeImportResult = <Result extends ImportResult>(
-  context: Pick<Core, "accounting">,
+  context: Pick<Core, "accounting" | "currency">,
   { reading, newcomers, refused, credit, ...counts }: Result,
   language: Language,
 ) => ({
@@ -74,18 +78,22 @@ export const describeImportResult = <Result extends ImportResult>(
   ...(credit && describeCredit(credit)),
   ...describeReading(context, reading, newcomers),
   ...describeUnused(language, reading.unused),
-  refused: refused.map(({ row, why, what }) => ({ row, why: say(language, `import.why.${why}`, { what }) })),
+  refused: describeRefusedRows(language, "import.why", refused, { ...context, limit: refused.length }),
 });
 
 const maxNamedNewcomers = 20;
 
-function describeCredit({ sums, due, already, overlap }: Omit<CreditOutcome, "refused">): CreditView {
+function describeCredit({ sums, due, already, overlap }: CreditFigures): CreditView {
+  const corrected = due.flatMap(({ login, before, amount }) =>
+    before ? { login, before, after: before + amount } : [],
+  );
   const newcomers = due.flatMap(({ user, login }) => (user ? [] : login));
   const isMixed = newcomers.length > 0 && newcomers.length < due.length + already.length;
   return {
     credit: sums,
     ...defined({ overlap }),
     credited: due.length,
+    ...(corrected.length > 0 ? { corrected: corrected.slice(0, maxShownRows) } : {}),
     bookedAlready: already.slice(0, maxShownRows).map(({ user: _user, ...row }) => row),
     ...(isMixed ? { creditedNewcomers: [...new Set(newcomers)].slice(0, maxNamedNewcomers) } : {}),
   };

@@ -45,6 +45,9 @@ interface AssignedPin {
 /** Delay before retrying when the hasher is overloaded, so that sign-ins get priority. */
 const retryDelayMs = 1_000;
 
+export const findPinRefusal = (accounting: Pick<Accounting, "query">, user: UserId, by: Actor) =>
+  accounting.query({ name: "operator-refusal", by, permission: "cards.change", user });
+
 export class ImportedPins {
   readonly #parts: ImportedPinsParts;
   readonly #by: Actor;
@@ -82,12 +85,7 @@ export class ImportedPins {
   /** Queues a PIN for a user who has none, unless it is clear by now that it will be refused. */
   add(user: UserId, pin: string, origin: PinOrigin): Refusal | undefined {
     const { accounting, secrets } = this.#parts;
-    const refused = accounting.query({
-      name: "operator-refusal",
-      by: origin.by,
-      permission: "cards.change",
-      user,
-    });
+    const refused = findPinRefusal(accounting, user, origin.by);
     if (refused) return refused;
     const waiting = { user, pin: secrets.seal(pin), ...origin, by: rememberSender(accounting, origin.by) };
     this.#waiting.delete(user);

@@ -12,12 +12,13 @@ import {
   personFieldNames,
   pickFields,
 } from "../../domain/people/person-fields.ts";
-import { badInput, isRefusal, notFound, type Refusal } from "../../domain/refusal.ts";
+import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
+import type { Importing } from "../../http/previews.ts";
 import { flatMapInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
-import type { ImportedPins } from "./imported-pins.ts";
+import { findPinRefusal, type ImportedPins } from "./imported-pins.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
 import {
@@ -30,11 +31,11 @@ import {
 import { type CreditPlan, type CreditSource, planCredit } from "./credit-plan.ts";
 import type { CreditTerms } from "../credit/index.ts";
 import { chooseCreditTerms, isBookedPerList } from "./credit-choice.ts";
-import { lacksRight, rowProblemOf } from "./refused-rows.ts";
+import { lacksRight, toRefusedRow } from "./refused-rows.ts";
 import {
   type CodeChange,
   type ImportRecord,
-  type ImportRecords,
+  ImportRecords,
   type PastImport,
   type ProfileChange,
   type ProfilePart,
@@ -53,14 +54,15 @@ import {
 interface ImporterDeps
   extends CreditImportDeps,
     PrintHistory,
-    Pick<Core, "clock" | "random" | "currency" | "zone" | "scope"> {
+    Pick<Core, "clock" | "random" | "currency" | "zone" | "scope">,
+    Partial<Pick<Core, "cutOff">> {
   readonly accounting: Pick<Accounting, "query" | "execute">;
   readonly secrets: Pick<Secrets, "cardIndex" | "cardIndexes" | "codeIndex" | "codeIndexes" | "mac">;
   readonly pins: Pick<ImportedPins, "add" | "takeBack">;
   readonly records: ImportRecords;
 }
 
-export interface ImportPreview extends ListPlan {
+export interface PlannedImport extends ListPlan {
   readonly terms: CreditTerms;
   /** Absent if the list has no amounts. */
   readonly credit?: CreditPlan;
@@ -118,6 +120,10 @@ const listFields: ReadonlySet<string> = new Set([...fieldsOfKind("units"), "logi
 const listPresentLogins = ({ changed, same }: ImportPlan, newcomers: readonly PersonRow[]): string[] =>
   [...newcomers, ...changed.map(({ to }) => to), ...same].flatMap(({ login, isOff }) => (isOff ? [] : login));
 
+/** A preview shows the columns of a list in which none names people. The import refuses such a list. */
+export const requireColumns = <Plan extends ListPlan>(plan: Plan | Refusal): Plan | Refusal =>
+  !isRefusal(plan) && plan.reading.needsColumns ? badInput("file", "list-no-login") : plan;
+
 export class PeopleImporter {
   readonly #deps: ImporterDeps;
 
@@ -125,22 +131,32 @@ export class PeopleImporter {
     this.#deps = context;
   }
 
-  /** Returns an importer that knows only the people and the imports within the caller's sites and departments. */
-  within({ accounting, scope }: Pick<Core, "accounting" | "scope">): PeopleImporter {
-    return scope ? new PeopleImporter({ ...this.#deps, accounting, scope }) : this;
+  /** Returns an importer that acts with the caller's session, and within their sites and departments. */
+  within({ accounting, scope, isRehearsal }: Importing): PeopleImporter {
+    const deps = { ...this.#deps, accounting, ...defined({ scope }) };
+    if (!isRehearsal) return new PeopleImporter(deps);
+    const add: ImportedPins["add"] = (user, _, { by }) => findPinRefusal(accounting, user, by);
+    return new PeopleImporter({
+      ...deps,
+      records: new ImportRecords(),
+      pins: { add, takeBack: async () => new Map() },
+    });
   }
 
-  /** Shows what an import would do, without changing anything. `fields` is the operator's column mapping. */
-  async preview(
+  /** Reads a list, and works out the steps of its import. */
+  async plan(
     file: AsyncIterable<Uint8Array>,
     choices: Omit<ImportChoices, "reason">,
-  ): Promise<ImportPreview | Refusal> {
+  ): Promise<PlannedImport | Refusal> {
+    // A box that is cut off does not know what the others have booked under the name.
+    if (choices.name && this.#deps.cutOff?.since() !== undefined) return refuse("box-cut-off");
     const planned = await planList(this.#deps, file, choices);
     if (isRefusal(planned)) return planned;
     const terms = chooseCreditTerms(this.#deps, choices);
     if (isRefusal(terms)) return terms;
-    if (planned.amounts.length === 0) return { ...planned, terms };
-    return { ...planned, terms, ...(await planCredit(this.#deps, planned, choices)) };
+    if (planned.amounts.length === 0 && choices.name === undefined) return { ...planned, terms };
+    const credit = await planCredit(this.#deps, planned, choices);
+    return isRefusal(credit) ? credit : { ...planned, terms, ...credit };
   }
 
   async run(
@@ -148,10 +164,12 @@ export class PeopleImporter {
     by: Actor,
     choices: ImportChoices,
   ): Promise<ImportResult | Refusal> {
-    const preview = await this.preview(file, choices);
-    if (isRefusal(preview)) return preview;
-    const { plan, terms, reading } = preview;
-    if (reading.needsColumns) return badInput("file", "list-no-login");
+    const planned = requireColumns(await this.plan(file, choices));
+    return isRefusal(planned) ? planned : this.carryOut(planned, by, choices);
+  }
+
+  async carryOut(planned: PlannedImport, by: Actor, choices: ImportChoices): Promise<ImportResult> {
+    const { plan, terms, reading } = planned;
     const keySteps = await this.#planKeys(plan);
     const steps = [
       ...(await mapInTurns(plan.added, (row) => this.#planAddition(row))),
@@ -159,7 +177,7 @@ export class PeopleImporter {
     ];
     const id = uuidv7(this.#deps.clock.now(), this.#deps.random);
     const userIds = new Map(steps.map(({ row, user }) => [row.login, user]));
-    const credits = preview.credit ? await listCreditSteps(preview.credit, userIds) : [];
+    const credits = planned.credit ? await listCreditSteps(planned.credit, userIds) : [];
     const record = {
       ...(await recordOf([...steps, ...keySteps])),
       credits: credits.map(({ credit }) => credit),
@@ -167,50 +185,76 @@ export class PeopleImporter {
       ...defined({ within: this.#deps.scope?.reach }),
     };
     return this.#deps.records.during(id, record, async () => {
-      const refused = [...plan.refused];
-      const newcomers: PersonRow[] = [];
-      let changed = plan.changed.length;
-      let pins = 0;
-      await forEachConcurrently(steps, async (step) => {
-        const refuseRow = (refusal: Refusal): void =>
-          void refused.push({
-            row: step.row.row,
-            why: rowProblemOf(refusal, "not-now"),
-            what: step.row.login,
-          });
-        const outcome = await (step.isNew ? this.#add(step, by) : this.#change(step, by));
-        if (outcome && !step.isNew) changed--;
-        if (outcome) return refuseRow(outcome);
-        if (step.isNew) {
-          newcomers.push(step.row);
-          refused.push(...(await this.#assignReleaseAndAliases(step, by)));
-        }
-        refused.push(...(await this.#assignCardsAndCode(step, by)));
-        if (!step.pin) return;
-        const pinRefusal = this.#deps.pins.add(step.user, step.pin, {
-          by,
-          ...(step.isNew ? {} : { from: id }),
-        });
-        if (pinRefusal) refuseRow(pinRefusal);
-        else pins++;
-      });
+      const { done, refused, pins } = await this.#applySteps(steps, by, id);
       await forEachConcurrently(keySteps, async (step) => void (await this.#change(step, by)));
+      const newcomers = done.flatMap(({ row, isNew }) => (isNew ? [row] : []));
+      const present = new Set(done.map(({ user }) => user));
+      const payable = credits.filter(({ row, credit }) => row.user ?? present.has(credit.user));
       const booking = { terms, by, reason: toBookingReason(choices, id) };
-      const credit = preview.credit && (await bookCreditSteps(this.#deps, preview.credit, credits, booking));
-      const { unchanged } = plan;
+      const credit = planned.credit && (await bookCreditSteps(this.#deps, planned.credit, payable, booking));
       return {
         ...defined({ credit }),
         id,
         added: newcomers.length,
-        newcomers: newcomers.toSorted((a, b) => a.row - b.row),
+        newcomers,
         logins: listPresentLogins(plan, newcomers),
         reading,
         pins,
-        changed,
-        unchanged,
-        refused: [...refused, ...(credit?.refused ?? [])].sort((a, b) => a.row - b.row),
+        changed: done.length - newcomers.length,
+        unchanged: plan.unchanged,
+        refused: [...plan.refused, ...refused, ...(credit?.refused ?? [])].sort((a, b) => a.row - b.row),
       };
     });
+  }
+
+  /**
+   * Each pass sends its commands in the order of the rows. So of two rows that want the same login or code the
+   * first gets it, however long each command takes.
+   */
+  async #applySteps(steps: readonly PersonStep[], by: Actor, id: string) {
+    const { accounting } = this.#deps;
+    const refused: RefusedRow[] = [];
+    const failed = new Set<PersonStep>();
+    const accept = ({ row }: PersonStep, outcome: unknown, known?: RowProblem, what = row.login): boolean => {
+      if (!isRefusal(outcome)) return true;
+      refused.push(toRefusedRow(row.row, lacksRight(outcome) ? row.login : what, outcome, known));
+      return false;
+    };
+    await forEachConcurrently(steps, async (step) => {
+      const outcome = await (step.isNew ? this.#add(step, by) : this.#change(step, by));
+      if (!accept(step, outcome)) failed.add(step);
+    });
+    const done = steps.filter((step) => !failed.has(step));
+    const given = new Map<UserId, string[]>();
+    for (let nth = 0, left = done.filter(({ isNew }) => isNew); left.length > 0; nth++) {
+      left = left.filter(({ row }) => row.logins?.[nth]);
+      await forEachConcurrently(left, async (step) => {
+        const { user, row } = step;
+        const alias = row.logins?.[nth] ?? "";
+        const logins = [...(given.get(user) ?? []), alias];
+        const outcome = await accounting.execute({ name: "change-user", by, user, change: { logins } });
+        const isTaken = isRefusal(outcome) && outcome.refused === "already-exists";
+        if (accept(step, outcome, isTaken ? "alias-twice" : "bad-login", alias)) given.set(user, logins);
+      });
+    }
+    let pins = 0;
+    await forEachConcurrently(done, async (step) => {
+      const { user, row, isNew, cards, code, pin } = step;
+      if (code)
+        accept(step, await accounting.execute({ name: "set-code", by, user, ...code.after }), "code-refused");
+      if (isNew && row.release && row.release !== "default")
+        accept(
+          step,
+          await accounting.execute({ name: "change-user", by, user, change: { release: row.release } }),
+        );
+      for (const { number, index } of cards) {
+        const card = { user, index, ends: number.slice(-2).toUpperCase() };
+        const outcome = await accounting.execute({ name: "add-card", by, ...card });
+        accept(step, outcome, undefined, number);
+      }
+      if (pin && accept(step, this.#deps.pins.add(user, pin, { by, ...(isNew ? {} : { from: id }) }))) pins++;
+    });
+    return { done, refused, pins };
   }
 
   findRecord = (id: string): Promise<ImportRecord | undefined> =>
@@ -239,7 +283,7 @@ export class PeopleImporter {
     };
     const reversal = { terms: record.terms ?? {}, by, reason: "import undone" };
     await forEachConcurrently(record.credits ?? [], async (credit) =>
-      count(credit.user, await takeBackCredit(this.#deps, credit, reversal)),
+      count(credit.user, await takeBackCredit(this.#deps, credit, reversal, markOf(id))),
     );
     await forEachConcurrently(record.cards, async ({ user, index }) => {
       const removed = await accounting.execute({ name: "remove-card", by, user, index });
@@ -333,59 +377,12 @@ export class PeopleImporter {
     return isRefusal(outcome) ? outcome : undefined;
   }
 
-  /** Gives a new user their way of release and each of their aliases, and returns what is refused. */
-  async #assignReleaseAndAliases({ user, row: person }: PersonStep, by: Actor): Promise<RefusedRow[]> {
-    const { accounting } = this.#deps;
-    const { row, login, logins: aliases = [], release } = person;
-    const refused: RefusedRow[] = [];
-    if (release && release !== "default") {
-      const outcome = await accounting.execute({ name: "change-user", by, user, change: { release } });
-      if (isRefusal(outcome)) refused.push({ row, why: rowProblemOf(outcome, "not-now"), what: login });
-    }
-    const given: string[] = [];
-    for (const alias of aliases) {
-      const change = { logins: [...given, alias] };
-      const outcome = await accounting.execute({ name: "change-user", by, user, change });
-      if (isRefusal(outcome)) {
-        const why = rowProblemOf(outcome, outcome.refused === "already-exists" ? "alias-twice" : "bad-login");
-        refused.push({ row, why, what: alias });
-      } else given.push(alias);
-    }
-    return refused;
-  }
-
   async #change({ user, profile }: PersonStep, by: Actor): Promise<Refusal | undefined> {
     if (!profile) return undefined;
     const { after } = profile;
     const change = { ...after, ...defined({ enteredEmail: after.email }) };
     const outcome = await this.#deps.accounting.execute({ name: "change-user", by, user, change });
     return isRefusal(outcome) ? outcome : undefined;
-  }
-
-  /** Gives a user the cards and print code from their spreadsheet row, and returns any refusals. */
-  async #assignCardsAndCode(
-    { user, row: { row, login, code: typed = "" }, cards, code }: PersonStep,
-    by: Actor,
-  ): Promise<RefusedRow[]> {
-    const { accounting } = this.#deps;
-    const refused: RefusedRow[] = [];
-    const note = (outcome: object, why: RowProblem, what: string): void => {
-      if (isRefusal(outcome))
-        refused.push({ row, why: rowProblemOf(outcome, why), what: lacksRight(outcome) ? login : what });
-    };
-    for (const { number, index } of cards) {
-      const outcome = await accounting.execute({
-        name: "add-card",
-        by,
-        user,
-        index,
-        ends: number.slice(-2).toUpperCase(),
-      });
-      note(outcome, "card-taken", number);
-    }
-    if (code)
-      note(await accounting.execute({ name: "set-code", by, user, ...code.after }), "code-refused", typed);
-    return refused;
   }
 
   /**
@@ -446,7 +443,9 @@ export class PeopleImporter {
  * is thus refused, and does not take the other's booking for its own.
  */
 const toBookingReason = (choices: ImportChoices, id: string): string =>
-  isBookedPerList(choices) ? `${choices.reason} (${id.slice(-6)})` : choices.reason;
+  isBookedPerList(choices) ? `${choices.reason} ${markOf(id)}` : choices.reason;
+
+const markOf = (id: string): string => `(${id.slice(-6)})`;
 
 const recordOf = async (steps: readonly PersonStep[]): Promise<ImportRecord> => ({
   added: await flatMapInTurns(steps, ({ isNew, user }) => (isNew ? [user] : [])),

@@ -12,6 +12,7 @@ export interface ListedAmount {
   readonly row: number;
   /** The person as the list names them, whatever accounts exist. */
   readonly person: string;
+  readonly cells: readonly string[];
   /** Undefined if the cell cannot be read. */
   readonly amount: number | undefined;
   /** The number of an earlier row that says the same of the same person, apart from the amount. */
@@ -33,7 +34,7 @@ export function listAmounts(
     if (amount === 0) return [];
     const first = why === "twice" || why === "same-person" ? rows.get(Number(what)) : undefined;
     const repeats = first && addsOnlyAmount(list, first, each) ? { repeats: first.row } : {};
-    return [{ row: each.row, person: namePerson(list, each), amount, ...repeats }];
+    return [{ row: each.row, person: namePerson(list, each), cells: each.cells, amount, ...repeats }];
   });
 }
 

@@ -110,6 +110,7 @@ export function createPersonReader(
     const problems: RefusedRow[] = listDamagedCells(list, each).filter(({ field }) =>
       tellsWho(list, each, field),
     );
+    if (each.hidden) problems.push({ row, why: "hidden", what: "" });
     const report = (why: RowProblem, what: string): undefined =>
       void problems.push({ row, why, what: truncateCell(what) });
     const cell = (field: ImportField): string =>

@@ -4,7 +4,7 @@ import type { Core } from "../../core.ts";
 import { isWithinReach } from "../../domain/access/role-permissions.ts";
 import { firstDayOfNextSpan, type Span } from "../../domain/calendar.ts";
 import { defined } from "../../domain/defined.ts";
-import { includesGroup, type Membership } from "../../domain/people/group-nesting.ts";
+import { includesGroup } from "../../domain/people/group-nesting.ts";
 import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { type Money, money } from "../../domain/money/money.ts";
@@ -12,19 +12,20 @@ import type { Quota } from "../../domain/limits/quota.ts";
 import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { foldForSearch } from "../../domain/search-text.ts";
 import { isUserActive, type User } from "../../domain/people/user.ts";
-import { filterInTurns, flatMapInTurns, inTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
-import { readUploadBytes } from "../../runtime/sheets/sheet-reader.ts";
+import type { Importing } from "../../http/previews.ts";
+import { flatMapInTurns, inTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import type {
   ImportChoices,
-  ImportPreview,
+  PlannedImport,
   ImportResult,
   ImportUndoResult,
   PeopleImporter,
 } from "./importer.ts";
 import { findCurrentBooking } from "./booked-lists.ts";
 import type { CreditImportDeps } from "./credit-import.ts";
-import type { ImportRecords, YearRecord } from "./undo-records.ts";
+import { toRefusedRow } from "./refused-rows.ts";
+import { ImportRecords, type YearRecord } from "./undo-records.ts";
 import type { PersonRow } from "./user-import-plan.ts";
 
 export interface YearChoices extends ImportChoices {
@@ -54,11 +55,16 @@ interface YearCounts {
   readonly after: YearSums;
 }
 
-export type YearPreview = ImportPreview & YearCounts & { readonly leavers: readonly User[] };
-export type YearResult = ImportResult & YearCounts & { readonly left: number };
+export interface PlannedYear extends PlannedImport {
+  readonly members: readonly User[];
+  readonly leavers: readonly User[];
+}
+
+/** `leavers` are those whose end was set. */
+export type YearResult = ImportResult & YearCounts & Pick<PlannedYear, "leavers">;
 
 interface SchoolYearDeps extends CreditImportDeps, Pick<Core, "scope"> {
-  readonly importer: Pick<PeopleImporter, "findRecord" | "preview" | "run" | "undo" | "within">;
+  readonly importer: Pick<PeopleImporter, "findRecord" | "plan" | "carryOut" | "undo" | "within">;
   readonly records: Pick<ImportRecords, "extend">;
   readonly now: () => number;
   readonly zone: string;
@@ -75,81 +81,62 @@ export class SchoolYear {
   }
 
   /** Returns a school year in which only the people of the caller's sites and departments come and leave. */
-  within(caller: Pick<Core, "accounting" | "scope">): SchoolYear {
-    const { accounting, scope } = caller;
-    return scope
-      ? new SchoolYear({ ...this.#deps, accounting, scope, importer: this.#deps.importer.within(caller) })
-      : this;
+  within(caller: Importing): SchoolYear {
+    const { accounting, scope, isRehearsal } = caller;
+    return new SchoolYear({
+      ...this.#deps,
+      accounting,
+      importer: this.#deps.importer.within(caller),
+      ...defined({ scope, records: isRehearsal && new ImportRecords() }),
+    });
   }
 
-  /** Shows what starting the year would do, without changing anything. */
-  async preview(file: AsyncIterable<Uint8Array>, choices: YearChoices): Promise<YearPreview | Refusal> {
-    const { group, leaveAt, grant, quota } = choices;
+  /** Reads the list, and works out who comes and who leaves. */
+  async plan(file: AsyncIterable<Uint8Array>, choices: YearChoices): Promise<PlannedYear | Refusal> {
+    const { group, leaveAt, quota } = choices;
     // A group's quota holds at all sites.
     if (quota && this.#deps.scope) return badInput("pages", "outside");
-    const preview = await this.#deps.importer.preview(file, { ...choices, keepsListedGroups: true });
-    if (isRefusal(preview)) return preview;
+    const planned = await this.#deps.importer.plan(file, { ...choices, keepsListedGroups: true });
+    if (isRefusal(planned)) return planned;
     if (quota && wouldWidenOffer(this.#quotaOf(group), quota.span)) return badInput("pages", "other-period");
-    const rows = rowsOf(preview);
-    const { mentioned, needsColumns } = preview.reading;
-    const listed = new Set([...listAllRows(preview).map(({ login }) => login), ...mentioned]);
+    const { mentioned, needsColumns } = planned.reading;
+    const listed = new Set([...listAllRows(planned).map(({ login }) => login), ...mentioned]);
     const members = await this.#members(group);
     const leavers =
       leaveAt === undefined || needsColumns
         ? []
         : members.filter((user) => mayLeave(user) && !listed.has(user.login));
-    const before = await this.#sums(members, rows);
-    const listedCredit = preview.credit?.sums.booked ?? 0;
-    const memberLogins = new Set(members.map(({ login }) => login));
-    const joining = await filterInTurns(
-      rows,
-      (row) => !memberLogins.has(row.login) && this.#isIn(group, row),
-    );
-    const ended = preview.plan.changed.filter(({ to }) => to.isOff && memberLogins.has(to.login)).length;
-    const people = before.people + joining.length - leavers.length - ended;
-    if (grant) await this.#deps.caughtUp();
-    const granted = grant
-      ? (await filterInTurns(rows, ({ login }) => this.#isDue(login, grant.until))).length
-      : 0;
-    const after = { people, credit: before.credit + listedCredit + granted * (grant?.amount ?? 0) };
-    return { ...preview, leavers, granted, before, after };
+    return { ...planned, members, leavers };
   }
 
-  async run(file: AsyncIterable<Uint8Array>, by: Actor, choices: YearChoices): Promise<YearResult | Refusal> {
-    const { accounting, zone, importer, records } = this.#deps;
-    const bytes = await readUploadBytes(file);
-    if (bytes === "too-large") return badInput("file", "list-too-large");
-    const preview = await this.preview(asSingleChunk(bytes), choices);
-    if (isRefusal(preview)) return preview;
-    const imported = await importer.run(asSingleChunk(bytes), by, { ...choices, keepsListedGroups: true });
-    if (isRefusal(imported)) return imported;
-    const year = await this.#recordOf(preview, choices);
+  async carryOut(planned: PlannedYear, by: Actor, choices: YearChoices): Promise<YearResult> {
+    const { accounting, zone, importer, records, caughtUp } = this.#deps;
+    const before = await this.#sums(planned, choices.group);
+    const imported = await importer.carryOut(planned, by, choices);
+    await caughtUp();
+    const year = await this.#recordOf(planned, choices);
     await records.extend(imported.id, { year });
-    let left = 0;
+    const refused = [...imported.refused];
+    const accept = (what: string | undefined, outcome: unknown): boolean => {
+      if (isRefusal(outcome)) refused.push(toRefusedRow(0, what ?? "", outcome));
+      return !isRefusal(outcome);
+    };
+    const leavers: User[] = [];
     let granted = 0;
-    await forEachConcurrently(year.leavers, async ({ user }) => {
-      const ended = await accounting.execute({
-        name: "change-user",
-        by,
-        user,
-        change: { endsAt: year.leaveAt },
-      });
-      if (!isRefusal(ended)) left++;
+    await forEachConcurrently(planned.leavers, async (user) => {
+      const change = { endsAt: year.leaveAt };
+      if (accept(user.login, await accounting.execute({ name: "change-user", by, user: user.id, change })))
+        leavers.push(user);
     });
     await forEachConcurrently(year.grants, async ({ user, id, amount, next }) => {
       const grant = { user, amount: money(amount), next, zone, reason: choices.reason };
       const outcome = await accounting.execute({ name: "grant-credit", by, id: id as CommandId, ...grant });
-      if (!isRefusal(outcome)) granted++;
+      if (accept(accounting.query({ name: "user", id: user })?.login, outcome)) granted++;
     });
-    if (year.quota)
-      await accounting.execute({ name: "set-quota", by, quota: { ...year.quota.after, now: true } });
-    const members = await this.#members(choices.group);
-    const stays = members.filter(({ endsAt }) => endsAt === undefined || endsAt !== choices.leaveAt);
-    const after = {
-      people: stays.length,
-      credit: (await this.#sums(members, rowsOf(preview))).credit,
-    };
-    return { ...imported, left, granted, before: preview.before, after };
+    const quota = year.quota && { ...year.quota.after, now: true as const };
+    if (quota) accept(choices.group, await accounting.execute({ name: "set-quota", by, quota }));
+    const after = await this.#sums(planned, choices.group, choices.leaveAt);
+    return { ...imported, refused, leavers, granted, before, after };
   }
 
   /**
@@ -194,11 +181,6 @@ export class SchoolYear {
     await this.#deps.accounting.execute({ name: "set-quota", by, quota: { ...former, now: true } });
   }
 
-  #isDue(login: string, until: string): boolean {
-    const user = this.#deps.accounting.query({ name: "user-by-login", login });
-    return user === undefined || this.#grantIdFor(user.id, until) !== undefined;
-  }
-
   /**
    * Returns the command id for giving a user this school year's free credit, or undefined if they already
    * have it.
@@ -209,11 +191,11 @@ export class SchoolYear {
   }
 
   async #recordOf(
-    preview: YearPreview,
+    planned: PlannedYear,
     { group, leaveAt = 0, grant, quota }: YearChoices,
   ): Promise<YearRecord> {
     const { zone } = this.#deps;
-    const people = await this.#findUserIds(rowsOf(preview));
+    const people = await this.#findUserIds(rowsOf(planned));
     const before = this.#quotaOf(group);
     const after: Quota | undefined = quota && {
       owner: { kind: "group", name: group },
@@ -224,7 +206,7 @@ export class SchoolYear {
     };
     return {
       leaveAt,
-      leavers: preview.leavers.map(({ id: user, endsAt }) => ({ user, ...defined({ endsAt }) })),
+      leavers: planned.leavers.map(({ id: user, endsAt }) => ({ user, ...defined({ endsAt }) })),
       grants: grant
         ? await flatMapInTurns(people, (user) => {
             const id = this.#grantIdFor(user, grant.until);
@@ -242,23 +224,18 @@ export class SchoolYear {
       .query({ name: "quotas" })
       .find(({ owner }) => owner.kind === "group" && foldForSearch(owner.name) === foldForSearch(group));
 
-  #isIn = (group: string, member: Membership): boolean =>
-    includesGroup(this.#deps.accounting.query({ name: "groups-of", member }), group);
+  #isMember = (group: string, user: User): boolean =>
+    isUserActive(user, this.#deps.now()) &&
+    user.visit === undefined &&
+    includesGroup(this.#deps.accounting.query({ name: "groups-of", member: user }), group) &&
+    isWithinReach(this.#deps.scope?.reach ?? "everywhere", user);
 
   async #members(group: string): Promise<readonly User[]> {
-    const { accounting, now, scope } = this.#deps;
+    const { accounting } = this.#deps;
     const found: User[] = [];
     for (let after: UserId | undefined; ; ) {
       const page = accounting.query({ name: "users-after", limit: usersPerPage, ...defined({ after }) });
-      found.push(
-        ...page.filter(
-          (user) =>
-            isUserActive(user, now()) &&
-            user.visit === undefined &&
-            this.#isIn(group, user) &&
-            isWithinReach(scope?.reach ?? "everywhere", user),
-        ),
-      );
+      found.push(...page.filter((user) => this.#isMember(group, user)));
       after = page.at(-1)?.id;
       if (page.length < usersPerPage) return found;
       await yieldToEventLoop();
@@ -271,15 +248,20 @@ export class SchoolYear {
       ({ login }) => this.#deps.accounting.query({ name: "user-by-login", login })?.id ?? [],
     );
 
-  async #sums(members: readonly User[], rows: readonly PersonRow[]): Promise<YearSums> {
+  /** Counts the members who do not leave at `leaveAt`, and adds up the credit of members and listed people. */
+  async #sums(planned: PlannedYear, group: string, leaveAt = -1): Promise<YearSums> {
     const { accounting } = this.#deps;
-    const listed = await this.#findUserIds(rows);
-    const people = new Set<UserId>();
-    for await (const user of inTurns([...members.map(({ id }) => id), ...listed])) people.add(user);
-    let credit = 0;
-    for await (const user of inTurns(people))
-      credit += accounting.query({ name: "user-credit", user })?.balance ?? 0;
-    return { people: members.length, credit };
+    const ids = new Set([
+      ...planned.members.map(({ id }) => id),
+      ...(await this.#findUserIds(rowsOf(planned))),
+    ]);
+    const sums = { people: 0, credit: 0 };
+    for await (const id of inTurns(ids)) {
+      const user = accounting.query({ name: "user", id });
+      if (user && this.#isMember(group, user) && user.endsAt !== leaveAt) sums.people++;
+      sums.credit += accounting.query({ name: "user-credit", user: id })?.balance ?? 0;
+    }
+    return sums;
   }
 }
 
@@ -292,15 +274,11 @@ const wouldWidenOffer = (quota: Quota | undefined, span: Span): boolean =>
   quota.span !== span &&
   (quota.limits.color ?? quota.limits.amount) !== undefined;
 
-async function* asSingleChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  yield bytes;
-}
-
 /** The rows of those who stay or come. */
-const rowsOf = (preview: ImportPreview): readonly PersonRow[] =>
-  listAllRows(preview).filter(({ isOff }) => !isOff);
+const rowsOf = (planned: PlannedImport): readonly PersonRow[] =>
+  listAllRows(planned).filter(({ isOff }) => !isOff);
 
-const listAllRows = ({ plan }: ImportPreview): readonly PersonRow[] => [
+const listAllRows = ({ plan }: PlannedImport): readonly PersonRow[] => [
   ...plan.added,
   ...plan.changed.map(({ to }) => to),
   ...plan.same,

@@ -6,9 +6,9 @@ import type { PeopleImporter } from "./importer.ts";
 import type { SchoolYear } from "./school-year.ts";
 
 export interface ListsService {
-  readonly importer: Pick<PeopleImporter, "preview" | "within">;
+  readonly importer: Pick<PeopleImporter, "within">;
   readonly schoolYear: Pick<SchoolYear, "within">;
-  readonly accountImporter: Pick<AccountImporter, "preview" | "run">;
+  readonly accountImporter: Pick<AccountImporter, "within">;
   /** PINs from imported lists that have not been hashed yet. */
   readonly pins: Pick<ImportedPins, "waiting">;
 }

@@ -46,7 +46,7 @@ const headersByField: Readonly<Record<AccountField, string>> = {
   name: "compte nomducompte compteparent nomducompteparent comptepartage activite departement service projet centredecout nom account accountname parentaccount parentaccountname parentname sharedaccount activity department project costcenter name",
   part: "souscompte nomdusouscompte subaccount subaccountname",
   enabled: "actif active enabled",
-  credit: "credit solde balance creditbalance creditrestant accountbalance budget montant",
+  credit: "credit solde balance creditbalance creditrestant accountbalance budget montant amount",
   limited: "limite restricted restrictedstatus restriction limited",
   users: "utilisateurs personnes membres identifiants users members allowedusers logins",
   groups: "groupes groups allowedgroups",

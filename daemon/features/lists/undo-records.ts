@@ -113,7 +113,8 @@ export class ImportRecords {
   /** The scope of each import, which saves reading its long record again. */
   readonly #scopes = new Map<string, string>();
 
-  constructor(directory: string) {
+  /** Without a directory nothing is stored, as befits a rehearsal. */
+  constructor(directory = "") {
     this.#directory = directory;
   }
 
@@ -135,7 +136,7 @@ export class ImportRecords {
 
   /** Reads an import's record. Returns undefined if there is none within `reach`, or the import is still running. */
   async read(id: string, reach?: RoleScope): Promise<ImportRecord | undefined> {
-    if (this.#underWay.has(id)) return undefined;
+    if (this.#underWay.has(id) || this.#directory === "") return undefined;
     try {
       const record = (await readLongJsonFile(this.#file(id))) as unknown as ImportRecord;
       return isSubScope(record.within, reach) ? record : undefined;
@@ -178,6 +179,7 @@ export class ImportRecords {
   #file = (id: string): string => join(this.#directory, `${id}.json`);
 
   async #write(id: string, record: ImportRecord): Promise<void> {
+    if (this.#directory === "") return;
     await mkdir(this.#directory, { recursive: true, mode: 0o700 });
     await replaceLongJsonFile(this.#file(id), record);
     this.#scopes.set(id, scopeKeyOf(record));

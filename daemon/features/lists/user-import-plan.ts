@@ -92,6 +92,8 @@ export type RowProblem =
   | "credit-account-gone"
   | "credit-too-large"
   | "credit-not-now"
+  | "credit-spent"
+  | "credit-kept"
   | "card-twice"
   | "card-taken"
   | "card-withheld" // a source's card is another user's, or one too many

@@ -8,26 +8,22 @@ import type { ImportChoices } from "./importer.ts";
 import type { SchoolYearQuery } from "./routes/school-year.ts";
 import type { YearChoices } from "./school-year.ts";
 
-export const toImportChoices = ({
-  columns: fields,
-  ...rest
-}: ImportQuery): Omit<ImportChoices, "reason"> => ({
-  fields,
-  ...rest,
-});
-
-/** Returns the reason that statements show for the credit in a list. */
-export const sayCreditReason = ({ from, creditAs }: ImportQuery, language: Language): string =>
-  from === "list" && (creditAs === "taken" || creditAs === "offered")
-    ? say(language, `import.reason.${creditAs}`)
-    : say(language, `import.opening.${from}`);
+export function toImportChoices(
+  { columns: fields, ...rest }: ImportQuery,
+  language: Language,
+): ImportChoices {
+  const { from, creditAs, name } = rest;
+  const isNewMoney = (from === "list" || name) && (creditAs === "taken" || creditAs === "offered");
+  const reason = say(language, isNewMoney ? `import.reason.${creditAs}` : `import.opening.${from}`);
+  return { fields, ...rest, reason: name ? `${reason} · ${name}` : reason };
+}
 
 /** Converts the query to the options of a new school year. Refuses credit that has no expiry date. */
 export function toYearChoices(query: SchoolYearQuery, language: Language): YearChoices | Refusal {
   const { group, leave: leaveAt, amount, until, pages, span, ...others } = query;
   if (amount !== undefined && until === undefined) return badInput("until", "credit-end");
   return {
-    ...toImportChoices(others),
+    ...toImportChoices(others, language),
     group,
     reason: say(language, "year.reason"),
     ...defined({ leaveAt }),

@@ -193,7 +193,7 @@ type RowAmounts = Omit<StatementLine, "payment">;
 
 function readRow(
   table: StatementTable,
-  { row, cells }: SheetRow,
+  { row, cells, hidden }: SheetRow,
   currency: string,
   inCents: boolean,
 ): RowAmounts | RefusedCell<StatementProblem> | "unpaid" {
@@ -205,7 +205,7 @@ function readRow(
   const allCells = (field: StatementField): string[] => cellsOfField(table, { row, cells }, field);
   const cell = (field: StatementField): string => allCells(field)[0] ?? "";
   const [damaged] = listDamagedCells(table, { row, cells });
-  if (damaged) return damaged;
+  if (damaged || hidden) return damaged ?? refuse("hidden", "");
   const extra = cells.slice(table.width).find((each) => each !== "");
   if (extra !== undefined) return refuse("extra-cells", extra);
   const state = normalizeHeader(cell("state"));

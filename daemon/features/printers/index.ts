@@ -19,6 +19,7 @@ export { buildTrustCommands, quotePowershell } from "./installers/powershell-scr
 export { addInstallers, findOwnAuthority } from "./installers.ts";
 export { listOverruns } from "./overruns.ts";
 export { parsePriceList, withStaleRemoved } from "./price-list-import.ts";
+export { savePrice } from "./price-setup.ts";
 export { findPrinterGroup } from "./printer-groups.ts";
 export { countWaitingJobs, listCurrentAlerts } from "./printer-alerts.ts";
 export type { PrintersService } from "./service.ts";

@@ -55,25 +55,26 @@ const duplexFieldOf = (field: OneSidedField | undefined): PriceField | undefined
 const saysTwoSided = /rectoverso|duplex|bothsides|(two|2|double)sided|rv/;
 const saysOneSided = /recto(seul)?|simplex|(one|1|single)sided/;
 
-const headersByField: Readonly<Record<OneSidedField, string>> = {
-  name: "nom tarif profil imprimante copieur name profile price printer printername",
-  mono: "noiretblanc nb mono monochrome noir a4nb a4noiretblanc a4mono prixnb prixnoiretblanc blackandwhite bw black grayscale greyscale a4 a4noir a4bw a4black a4grayscale a4greyscale a4blackandwhite costperpage coutparpage prixparpage prix cout cost",
-  color: "couleur color colour a4couleur a4color a4colour prixcouleur colorcost colourcost",
-  a3: "a3 a3nb a3noiretblanc a3mono a3noir a3bw a3black a3grayscale a3greyscale a3blackandwhite",
-  a3Color: "a3couleur a3color a3colour",
-  a2: "a2 a2nb a2noiretblanc a2mono a2blackandwhite",
-  a2Color: "a2couleur a2color a2colour",
-  a1: "a1 a1nb a1noiretblanc a1mono a1blackandwhite",
-  a1Color: "a1couleur a1color a1colour",
-  a0: "a0 a0nb a0noiretblanc a0mono a0blackandwhite",
-  a0Color: "a0couleur a0color a0colour",
-  area: "m2 prixaum2 perm2 priceperm2 m2nb m2noiretblanc m2mono m2blackandwhite",
-  areaColor: "m2couleur m2color m2colour",
-  length: "metre prixaumetre permetre pricepermetre metrenb metrenoiretblanc metremono metreblackandwhite",
-  lengthColor: "metrecouleur metrecolor metrecolour",
-  sheet: "feuille papier sheet paper costpersheet prixparfeuille",
-  vat: "tva vat tauxdetva vatrate",
+const headersByField = {
+  name: "nom tarif profil imprimante copieur listedeprix name profile price pricelist tariff printer printername",
+  sheet: "feuille papier sheet paper persheet parfeuille costpersheet pricepersheet prixparfeuille",
+  vat: "tva vat tauxdetva vatrate vatin tvaen",
 };
+/** The header of a page's price has a size, an ink, both or neither, in any order, and words that add nothing. */
+const sizeWord = /a[0-4]|m2|met(?:re|er)/;
+const colorWord = /colou?r|couleur/;
+const otherWords =
+  /^(?:noir|etblanc|blanc|nb|black|andwhite|white|bw|monochrome|mono|gr[ae]yscale|prix|price|cout|cost|(?:par|per)(?:page|side|face)|par|per|au)*$/;
+
+function findPriceField(name: string): OneSidedField | undefined {
+  const named = findFieldOf(headersByField, name);
+  if (named || name === "" || !otherWords.test(name.replace(sizeWord, "").replace(colorWord, "")))
+    return named;
+  const size = sizeWord.exec(name)?.[0] ?? "a4";
+  if (size === "a4") return colorWord.test(name) ? "color" : "mono";
+  const field = size === "m2" ? "area" : size.startsWith("met") ? "length" : size;
+  return `${field}${colorWord.test(name) ? "Color" : ""}` as OneSidedField;
+}
 
 export interface ListedPrice {
   readonly row: number;
@@ -93,7 +94,14 @@ export interface ListedPrice {
 }
 
 /** The reasons for skipping a row. Each has a translated message. */
-export type PriceProblem = CellProblem | "no-price" | "bad-vat" | "unclear-duplex" | "two-measures";
+export type PriceProblem =
+  | CellProblem
+  | "no-price"
+  | "no-mono"
+  | "out-of-range"
+  | "bad-vat"
+  | "unclear-duplex"
+  | "two-measures";
 
 export interface PriceList {
   readonly table: ImportTable<PriceField>;
@@ -110,8 +118,8 @@ export function parsePriceList(
   const fieldOf = (head: string): PriceField | undefined => {
     const name = normalizeAmountHeader(head, currency).replace(/ttc$/, "");
     return saysTwoSided.test(name)
-      ? duplexFieldOf(findFieldOf(headersByField, name.replace(saysTwoSided, "")))
-      : findFieldOf(headersByField, name.replace(saysOneSided, ""));
+      ? duplexFieldOf(findPriceField(name.replace(saysTwoSided, "")))
+      : findPriceField(name.replace(saysOneSided, ""));
   };
   const isAmount = (cell: string): boolean => parseAmountCell(cell, currency) !== undefined;
   const known = findHeaderRow(rows, fieldOf, isAmount);
@@ -120,7 +128,7 @@ export function parsePriceList(
   const fields = chosen ?? rows[headAt]?.cells.map(fieldOf) ?? [];
   // Flag an unmapped colour column, because without it colour would silently cost the same as black.
   const isSuspect = (head: string, cells: readonly string[]): boolean =>
-    !fields.includes("color") && /colou?r|couleur/.test(normalizeHeader(head)) && cells.some(isAmount);
+    !fields.includes("color") && colorWord.test(normalizeHeader(head)) && cells.some(isAmount);
   const table = buildImportTable(rows, { rules, headAt, fields, isChosen: chosen !== undefined, isSuspect });
   const { items: prices, refused } = finishAtOnce(
     parseTableRows(
@@ -148,8 +156,8 @@ function parsePriceRow(
   if (isTotalLabel(name)) return { row, why: "total", what: "" };
   const unread = amountFields.find((field) => cell(field) !== "" && (amount(field) ?? -1) < 0);
   const mono = amount("mono");
-  if (unread !== undefined || mono === undefined)
-    return { row, why: "no-price", what: cell(unread ?? "mono") };
+  if (unread !== undefined) return { row, why: "no-price", what: cell(unread) };
+  if (mono === undefined) return { row, why: "no-mono", what: "" };
   const color = amount("color") ?? mono;
   const sides = readSidePrices(amount, mono, color);
   if (typeof sides === "string")

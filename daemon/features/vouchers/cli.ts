@@ -45,10 +45,10 @@ export const voucherCommands = noun({ name: "voucher", alias: "vouchers" }, [
       "credit-as": choice(creditOrigins, "cli.option.voucher-import-as"),
       "dry-run": dryRunOption,
     },
-    async run({ client, say, money }, { document, dryRun, title, creditAs, ...query }) {
+    async run({ client, say, money }, { document, dryRun, title, ...query }) {
       const value = dryRun
         ? await client.call("POST /api/v1/vouchers/preview", { document, query })
-        : await client.call("POST /api/v1/vouchers/file", { document, query: { ...query, title, creditAs } });
+        : await client.call("POST /api/v1/vouchers/file", { document, query: { ...query, title } });
       const { count, open } = "batch" in value ? value.batch : { count: value.count, open: value.total };
       const lines = [
         say(dryRun ? "voucher.would" : "voucher.brought", { n: count }),

@@ -7,6 +7,7 @@ import { formatVoucherCode } from "../../domain/money/voucher-code.ts";
 import { creditSize } from "../../http/approvals/request-size.ts";
 import { withUser } from "../../http/find-user.ts";
 import type { Call, Handlers } from "../../http/handler.ts";
+import { markIfHeld, rehearse } from "../../http/previews.ts";
 import { say } from "../../words/index.ts";
 import { printBatch } from "./batch-sheets.ts";
 import { batchValueOf, createBatch, hasNothingToImport, importBatch } from "./batches.ts";
@@ -37,7 +38,10 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
 
   "POST /api/v1/vouchers/preview": async (context, call) => {
     const plan = await planUpload(context, call);
-    return isRefusal(plan) ? plan : previewView(plan, call.language);
+    if (isRefusal(plan)) return plan;
+    const outcome = plan.cards.length > 0 && (await importPlan(rehearse(context), plan, call));
+    if (isRefusal(outcome)) return outcome;
+    return { ...previewView(plan, call.language), ...markIfHeld(context, creditSize(plan.total)) };
   },
 
   "POST /api/v1/vouchers/file": {
@@ -46,16 +50,11 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
       return isRefusal(plan) ? undefined : creditSize(plan.total);
     },
     handle: async (context, call) => {
-      const { query, by, language } = call;
+      const { language } = call;
       const plan = await planUpload(context, call);
       if (isRefusal(plan)) return plan;
       if (hasNothingToImport(plan)) return refuseEmptyList(plan, language);
-      const outcome = await importBatch(
-        context,
-        plan,
-        { title: say(language, "voucher.imported"), ...query },
-        by,
-      );
+      const outcome = await importPlan(context, plan, call);
       if (isRefusal(outcome)) return outcome;
       return {
         batch: await buildBatchView(context, outcome),
@@ -83,6 +82,9 @@ export const handlers: Handlers<typeof routes, VouchersContext> = {
 };
 
 type Upload = Call<(typeof routes)["POST /api/v1/vouchers/preview"]>;
+
+const importPlan = (core: Core, plan: VoucherPlan, { query, by, language }: Upload) =>
+  importBatch(core, plan, { title: say(language, "voucher.imported"), ...query }, by);
 
 const planUpload = (core: Core, { query, document, language }: Upload): Promise<VoucherPlan | Refusal> =>
   planVoucherImport(core, document, { ...query, fields: query.columns, isFrench: language === "fr" });

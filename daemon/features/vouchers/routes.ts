@@ -3,7 +3,13 @@ import { z } from "zod";
 import { creditOrigins, newCreditOrigins } from "../../domain/money/credit-origin.ts";
 import { maxVouchersPerBatch } from "../../domain/money/voucher.ts";
 import { defineRoutes, usualSafeguards } from "../../http/route.ts";
-import { columnChoice, listColumns, refusedRow, unusedFields } from "../../http/schemas/list-files.ts";
+import {
+  columnChoice,
+  listColumns,
+  needsApproval,
+  refusedRow,
+  unusedFields,
+} from "../../http/schemas/list-files.ts";
 import { amount, moneyOut, text, time, typedLogin } from "../../http/schemas/shapes.ts";
 import { dateOrders } from "../../runtime/sheets/cells.ts";
 import { voucherFields } from "./voucher-fields.ts";
@@ -44,6 +50,7 @@ const listChoices = {
   ),
   /** Order of day and month, for a list whose dates could be read in both ways. */
   dates: z.enum(dateOrders).exactOptional(),
+  creditAs: z.enum(creditOrigins).exactOptional(),
 };
 
 /**
@@ -62,6 +69,7 @@ const listPreview = z
      */
     kinds: z.array(z.object({ amount: moneyOut, ends: z.string().exactOptional(), count: z.int() })),
     ...skippedInputFields,
+    needsApproval,
   })
   .meta({ id: "VoucherListPreview" });
 export type VoucherListPreview = z.output<typeof listPreview>;
@@ -115,7 +123,6 @@ export const routes = defineRoutes("books", {
     repeat: "runs-again",
     query: z.strictObject({
       title: text.exactOptional(),
-      creditAs: z.enum(creditOrigins).exactOptional(),
       ...listChoices,
     }),
     document: ["application/octet-stream"],

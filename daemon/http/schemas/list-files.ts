@@ -3,7 +3,7 @@ import { z } from "zod";
 import { note } from "../route.ts";
 
 export const refusedRow = z.object({
-  /** Row number in the spreadsheet. */
+  /** Row number in the spreadsheet, or 0 for somebody who is not in it. */
   row: z.int(),
   /** Why the row was refused, as a sentence. */
   why: z.string(),
@@ -28,6 +28,9 @@ export const unusedSentences = z
   );
 
 export const unusedFields = { ignored, unused: unusedSentences };
+
+/** Set in a preview if the import will wait for a second administrator. */
+export const needsApproval = z.literal(true).exactOptional();
 
 export const listColumns = <Field extends z.ZodEnum>(field: Field) =>
   z.array(z.object({ head: z.string(), field: field.exactOptional(), example: z.string() }));

@@ -12,6 +12,8 @@ export interface SheetRow {
   /** Row number in the spreadsheet, from 1. */
   readonly row: number;
   readonly cells: readonly string[];
+  /** Set if a filter or a person has hidden the row. */
+  readonly hidden?: true;
 }
 
 /** Which sheet of a workbook is read. */
@@ -44,7 +46,7 @@ const stringBytes = 24;
 /** How many texts are remembered, so that a group or a town that many rows name is kept only once. */
 const maxKnownTexts = 65_536;
 
-/** An XLSX file is a ZIP archive. */
+/** An XLSX or ODS file is a ZIP archive. */
 export const isWorkbook = (bytes: Uint8Array): boolean => bytes[0] === 0x50 && bytes[1] === 0x4b;
 
 /** Returns all rows, or why they are not read. With `isGrid`, each row is filled up to the widest. */
@@ -68,11 +70,11 @@ export async function collectRows(
   };
   try {
     for await (const batch of batches) {
-      for (const { row, cells } of batch) {
+      for (const { row, cells, hidden } of batch) {
         if (rows.length === maxRows) return "too-large";
         width = Math.max(width, cells.length);
         bytes += rowBytes + cellBytes * cells.length;
-        rows.push({ row, cells: cells.map(keepText) });
+        rows.push({ row, cells: cells.map(keepText), ...(hidden && { hidden }) });
       }
       if (bytes > maxRowsBytes || textLength > maxTextLength) return "too-much";
     }
@@ -84,7 +86,7 @@ export async function collectRows(
   // A workbook leaves out empty cells. Its first rows may be a header, whose length says how wide a row may be.
   const missing = rows.reduce((sum, { cells }) => sum + width - cells.length, 0);
   if (bytes + cellBytes * missing > maxRowsBytes) return "too-much";
-  for (const [i, { row, cells }] of rows.entries())
-    if (cells.length < width) rows[i] = { row, cells: cells.concat(Array(width - cells.length).fill("")) };
+  for (const [i, { cells, ...row }] of rows.entries())
+    if (cells.length < width) rows[i] = { ...row, cells: cells.concat(Array(width - cells.length).fill("")) };
   return rows;
 }

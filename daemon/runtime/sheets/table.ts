@@ -1,6 +1,7 @@
 // A spreadsheet with its columns mapped to fields, and the checks that every row of every list must pass.
 import { defined } from "../../domain/defined.ts";
 import type { LongWork } from "../../domain/long-work.ts";
+import type { Refusal } from "../../domain/refusal.ts";
 import { type Damage, findDamage, isUnroundedLongNumber, unwrapDateLike, type ValueKind } from "./damage.ts";
 import type { SheetRow } from "./sheet.ts";
 
@@ -46,6 +47,7 @@ export interface ImportTable<Field extends string> {
 export type CellProblem =
   | Damage
   | "header"
+  | "hidden"
   | "unnamed"
   | "name-twice"
   | "extra-cells"
@@ -60,6 +62,8 @@ export interface RefusedCell<Why extends string = CellProblem> {
   readonly why: Why;
   /** The offending cell, column or duplicate row. */
   readonly what: string;
+  /** The refusal of the row's command, if that says more than `why`. */
+  readonly refusal?: Refusal;
 }
 
 /** How many rows to search for the header, which may follow a title or a date. */
@@ -195,8 +199,8 @@ export const repeatsHeader = ({ columns }: ImportTable<string>, { cells }: Sheet
   columns.some(({ field }) => field);
 
 /**
- * Refuses a row whose cells might not be what their columns say, as when an unquoted `12,50` splits in a
- * comma-separated file.
+ * Refuses a hidden row, and one whose cells might not be what their columns say, as when an unquoted `12,50`
+ * splits in a comma-separated file.
  */
 export function findMisplacedCell<Field extends string>(
   table: ImportTable<Field>,
@@ -204,6 +208,7 @@ export function findMisplacedCell<Field extends string>(
 ): RefusedCell | undefined {
   const { row, cells } = each;
   if (repeatsHeader(table, each)) return { row, why: "header", what: "" };
+  if (each.hidden) return { row, why: "hidden", what: "" };
   const amounts = (table.rules.amounts ?? []).map((field) => ({
     field,
     values: [...new Set(cellsOfField(table, each, field))],

@@ -28,6 +28,15 @@ export type FirstYear = keyof typeof unixEpochDays;
 /** A number stands for a format of that many zeros, which fills up a whole number, such as a PIN. */
 export type NumberFormat = "number" | "date" | "duration" | number;
 
+/** Spreadsheets keep only 15 digits. */
+export const exactDigits = 15;
+
+/** A longer number has lost digits, and gets the exponent form. A formula's 0.30000000000000004 becomes 0.3. */
+export const formatNumber = (number: number): string =>
+  Math.abs(number) >= 10 ** exactDigits
+    ? number.toExponential(2)
+    : String(Number(number.toPrecision(exactDigits)));
+
 /** Writes a workbook's number of a day as YYYY-MM-DD. Less than a day is a time alone. */
 export function formatDate(days: number, firstYear: FirstYear): string {
   if (days >= 0 && days < 1) return formatDuration(days);

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { maxUnpackedBytes, SheetRefused } from "./sheet-limits.ts";
 import type { SheetChoice } from "./sheet.ts";
-import { listEntries, toEntryName, type ZipEntry } from "./workbook-archive.ts";
+import { toEntryName, type ZipEntry } from "./workbook-archive.ts";
 import type { FirstYear } from "./workbook-formats.ts";
 import { decode, readPart } from "./workbook-xml.ts";
 
@@ -24,10 +24,9 @@ const maxNameLength = 1_024;
 
 /** Throws if a part is missing, or if those that are read would unpack to too much. */
 export async function findWorkbookParts(
-  archive: Buffer,
+  entries: ReadonlyMap<string, ZipEntry>,
   { place = 0, onSheets }: SheetChoice,
 ): Promise<WorkbookParts> {
-  const entries = listEntries(archive);
   let unpackedBytes = 0;
   const find = (name: string | undefined): ZipEntry | undefined => {
     const entry = entries.get(toEntryName(name ?? ""));

@@ -3,10 +3,13 @@
 import { findDamage } from "./damage.ts";
 import { maxColumns, maxLines, SheetRefused } from "./sheet-limits.ts";
 import type { SheetChoice, SheetRow } from "./sheet.ts";
+import type { ZipEntry } from "./workbook-archive.ts";
 import {
+  exactDigits,
   type FirstYear,
   formatDate,
   formatDuration,
+  formatNumber,
   type NumberFormat,
   readNumberFormats,
 } from "./workbook-formats.ts";
@@ -21,18 +24,12 @@ interface Workbook {
   readonly firstYear: FirstYear;
 }
 
-/**
- * Excel keeps only 15 digits. A longer number has lost digits, so it is returned in exponent form, as Excel
- * shows it.
- */
-const exactDigits = 15;
-
 /** Yields the rows that each slice of the sheet completes. Throws if the file is damaged or too large. */
 export async function* readWorkbookRows(
-  archive: Buffer,
+  entries: ReadonlyMap<string, ZipEntry>,
   choice: SheetChoice,
 ): AsyncGenerator<readonly SheetRow[]> {
-  const { sheet, texts, styles, firstYear } = await findWorkbookParts(archive, choice);
+  const { sheet, texts, styles, firstYear } = await findWorkbookParts(entries, choice);
   const listener = new SheetListener({
     firstYear,
     formats: await readNumberFormats(styles),
@@ -52,6 +49,8 @@ class SheetListener implements XmlListener {
   readonly #value = new CellText();
   #isInData = false;
   #row = 0;
+  #isHidden = false;
+  #hasFormula = false;
   #column = 0;
   #cells: string[] = [];
   #cell: Attributes | undefined;
@@ -62,6 +61,7 @@ class SheetListener implements XmlListener {
   }
 
   open(name: string, getAttributes: () => Attributes): void {
+    if (name === "f") this.#hasFormula = true;
     if (this.#cell) this.#value.open(name);
     else if (name === "sheetData") this.#isInData = true;
     else if (this.#isInData && name === "row") this.#beginRow(getAttributes());
@@ -77,16 +77,21 @@ class SheetListener implements XmlListener {
     else if (this.#cell) this.#value.close(name);
     else if (name === "sheetData") this.#isInData = false;
     else if (name === "row" && this.#cells.length > 0)
-      this.rows.push({ row: this.#row, cells: this.#cells.splice(0) });
+      this.rows.push({
+        row: this.#row,
+        cells: this.#cells.splice(0),
+        ...(this.#isHidden && { hidden: true }),
+      });
   }
 
-  #beginRow({ r: address }: Attributes): void {
+  #beginRow({ r: address, hidden, ht: height }: Attributes): void {
     const row = address === undefined ? this.#row + 1 : Number(address);
     if (row > maxLines) throw new SheetRefused("far-cell");
     if (!Number.isInteger(row) || row <= this.#row || this.#cells.length > 0)
       throw new Error("a row is out of place");
     if (this.rows.length === 0) this.#pendingLength = 0;
     this.#row = row;
+    this.#isHidden = hidden === "1" || hidden === "true" || height === "0";
     this.#column = 0;
   }
 
@@ -95,7 +100,10 @@ class SheetListener implements XmlListener {
     if (column <= this.#column || column <= this.#cells.length) throw new Error("a cell is out of place");
     this.#cell = undefined;
     this.#column = column;
-    const text = formatCell(this.#value.take(), cell, this.#workbook);
+    // A formula that was saved without its result must not pass for an empty cell.
+    const missing = this.#hasFormula && cell["t"] !== "str" ? "#N/A" : "";
+    const text = formatCell(this.#value.take(), cell, this.#workbook) || missing;
+    this.#hasFormula = false;
     if (text === "") return;
     if (column > maxColumns)
       throw new SheetRefused(this.#cells.length === maxColumns ? "too-wide" : "far-cell");
@@ -132,10 +140,7 @@ function formatCell(value: string, { t: type = "n", s: style }: Attributes, work
   if (format === "duration") return formatDuration(number);
   if (format !== "number" && Number.isInteger(number) && number >= 0 && number < 10 ** exactDigits)
     return String(number).padStart(format, "0");
-  // A formula's 0.1 + 0.2 is stored as 0.30000000000000004.
-  return Math.abs(number) >= 10 ** exactDigits
-    ? number.toExponential(2)
-    : String(Number(number.toPrecision(exactDigits)));
+  return formatNumber(number);
 }
 
 /** Keeps the day as it is written, whatever the box's time zone. A time alone, or a duration, stays whole. */

@@ -86,8 +86,8 @@ export const cli = {
   "cli.option.terminal": "The terminal",
 
   "cli.help.run": "Start a box; see quoin run --help",
-  "cli.help.import": "Import people from a list (CSV or XLSX)",
-  "cli.option.list": "A CSV or XLSX list; the first row names the columns",
+  "cli.help.import": "Import people from a list (CSV, XLSX or ODS)",
+  "cli.option.list": "A CSV, XLSX or ODS list; the first row names the columns",
   "cli.option.columns": "What the columns hold, such as login,name,,card",
   "cli.option.dry-run": "Show the changes without making them",
   "cli.option.undo": "Take back one of the last imports, by the id that quoin import lists",

@@ -91,8 +91,8 @@ export const cli: Translation<typeof english> = {
   "cli.option.terminal": "Le terminal",
 
   "cli.help.run": "Démarrer un boîtier ; voir quoin run --help",
-  "cli.help.import": "Importer des personnes depuis une liste (CSV ou XLSX)",
-  "cli.option.list": "Une liste CSV ou XLSX ; la première ligne nomme les colonnes",
+  "cli.help.import": "Importer des personnes depuis une liste (CSV, XLSX ou ODS)",
+  "cli.option.list": "Une liste CSV, XLSX ou ODS ; la première ligne nomme les colonnes",
   "cli.option.columns": "Le contenu des colonnes, comme login,name,,card",
   "cli.option.dry-run": "Afficher les changements sans les faire",
   "cli.option.undo": "Reprendre l'un des derniers imports, par l'id que donne quoin import",

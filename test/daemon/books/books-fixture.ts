@@ -52,6 +52,8 @@ export async function openBooksFixture(
   });
   const replica = followProjection({ store, projection: store.projection });
   const accounting = new BoxAccounting({
+    decide: (command, read) =>
+      decideOnKeys(command, read, { at: at + passedMs(), order: 0, box }, books.findCommand),
     now: () => testStart,
     store,
     replica,

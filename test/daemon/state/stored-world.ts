@@ -7,6 +7,7 @@ import { type DecisionOnKeys, decideOnKeys } from "../../../daemon/state/decide/
 import { keys, type Meta } from "../../../daemon/state/keys.ts";
 import type { StateReader } from "../../../daemon/state/reader.ts";
 import { createRecordReader } from "../../../daemon/state/records.ts";
+import { startRehearsal } from "../../../daemon/state/rehearsal.ts";
 import { box, type World } from "./world.ts";
 
 function readText(world: World, key: string): { value: string; revision: number } | undefined {
@@ -17,6 +18,13 @@ function readText(world: World, key: string): { value: string; revision: number 
 /** Decides a command without applying it. */
 export const decideAside = (world: World, command: Command): DecisionOnKeys =>
   decideOnKeys(command, (key) => readText(world, key), { at: world.now, box, order: 0 });
+
+export const rehearseIn = (world: World, reader: StateReader) =>
+  startRehearsal(
+    reader,
+    (key) => readText(world, key),
+    (command, read) => decideOnKeys(command, read, world.stamp, world.past),
+  );
 
 export function executeStored(world: World, command: Command): Outcome {
   const { outcome, writes } = decideAside(world, command);

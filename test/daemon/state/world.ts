@@ -65,9 +65,8 @@ export class World {
     });
   }
 
-  /** Runs a command against this in-memory state, and applies its writes unless it is refused. */
-  execute<N extends CommandName>(command: Command<N>): Outcome<N> {
-    const stamp = {
+  get stamp(): Stamp {
+    return {
       at: this.now,
       box: this.from,
       order: 0,
@@ -85,9 +84,13 @@ export class World {
       accountsLabeled: (label: string) => listAccountsLabeled(this.reader, label),
       ...defined({ userSigningInBy: this.userSigningInBy }),
     };
+  }
+
+  /** Runs a command against this in-memory state, and applies its writes unless it is refused. */
+  execute<N extends CommandName>(command: Command<N>): Outcome<N> {
     const view = new View(
       (key) => this.records.get(key) ?? { value: undefined, revision: 0 },
-      stamp,
+      this.stamp,
       this.past,
     );
     const outcome = decide(command, view);

@@ -34,7 +34,7 @@ export function InvitationsPanel({ prepare }: { readonly prepare: (() => Promise
       <Group>
         <UploadButton
           onChange={(list) => list && upload.mutate(list)}
-          accept=".csv,.txt,.tsv,.xlsx,text/csv"
+          accept=".csv,.txt,.tsv,.xlsx,.ods,text/csv"
           variant="default"
           loading={upload.isPending}
         >

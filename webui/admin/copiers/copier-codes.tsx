@@ -54,7 +54,7 @@ export function CopierCodes({ copier: { name, alarm } }: { readonly copier: Copi
             // Clear the file input, so that the same file can be uploaded again with another reset option.
             clearFileInput.current?.();
           }}
-          accept=".csv,.txt,.tsv,.xlsx,text/csv"
+          accept=".csv,.txt,.tsv,.xlsx,.ods,text/csv"
         >
           {(props) => (
             <Button {...props} loading={isPending} leftSection={<IconFileUpload aria-hidden />}>

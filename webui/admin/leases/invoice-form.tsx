@@ -103,7 +103,7 @@ export function InvoiceForm({
       ) : (
         <ListUpload
           bring={read.mutate}
-          accept=".pdf,.xml,.csv,.txt,.tsv,.xlsx"
+          accept=".pdf,.xml,.csv,.txt,.tsv,.xlsx,.ods"
           drop={say(read.isPending ? "lease.invoice.reading" : "lease.invoice.drop")}
         />
       )}

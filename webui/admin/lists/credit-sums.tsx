@@ -12,7 +12,7 @@ interface Props {
 
 export function CreditSums({ answer, isDone, texts = "import.credit" }: Props) {
   const { say, money, date } = useWords();
-  const { credit, bookedAlready = [], creditedNewcomers, overlap } = answer;
+  const { credit, bookedAlready = [], creditedNewcomers, corrected = [] } = answer;
   if (!credit) return null;
   return (
     <Stack gap={4}>
@@ -26,26 +26,35 @@ export function CreditSums({ answer, isDone, texts = "import.credit" }: Props) {
       {credit.unreadable > 0 && (
         <Text size="sm">{say("import.credit.unreadable", { n: credit.unreadable })}</Text>
       )}
-      {overlap !== undefined && <Alert color="yellow">{say("import.credit.overlap", { n: overlap })}</Alert>}
+      <Lines
+        color="yellow"
+        lines={corrected.map(({ login, before, after }) =>
+          say("import.credit.corrected", { login, before: money(before), after: money(after) }),
+        )}
+      />
       {creditedNewcomers && (
         <Alert color="yellow">
           {say("import.credit.newcomers", { logins: creditedNewcomers.join(", ") })}
         </Alert>
       )}
-      {bookedAlready.length > 0 && (
-        <Alert color="gray">
-          <Stack gap={4} mah={160} style={{ overflowY: "auto" }} tabIndex={0}>
-            {bookedAlready.map(({ row, login, amount, at }) => (
-              <Text key={row} size="sm">
-                {say("import.credit.already.row", { row, login, amount: money(amount), date: date(at) })}
-              </Text>
-            ))}
-          </Stack>
-        </Alert>
-      )}
+      <Lines
+        color="gray"
+        lines={bookedAlready.map(({ amount, at, ...row }) =>
+          say("import.credit.already.row", { ...row, amount: money(amount), date: date(at) }),
+        )}
+      />
     </Stack>
   );
 }
+
+const Lines = ({ color, lines }: { readonly color: string; readonly lines: readonly string[] }) =>
+  lines.length > 0 && (
+    <Alert color={color}>
+      <Text size="sm" mah={160} style={{ whiteSpace: "pre-line", overflowY: "auto" }} tabIndex={0}>
+        {lines.join("\n")}
+      </Text>
+    </Alert>
+  );
 
 function Sum({
   label,

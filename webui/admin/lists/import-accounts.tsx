@@ -9,7 +9,7 @@ import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { quotaSpans } from "../who-may-what/quota-form.tsx";
-import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
+import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { ActionRow } from "../../shared/buttons.tsx";
@@ -115,6 +115,7 @@ function ImportSummary({
       </Text>
       <UnusedInput unused={preview.unused} />
       <RefusedRows rows={refused} />
+      <ApprovalNotice {...preview} />
       <ActionRow action={bringIn} variant="filled" disabled={hasNoChanges}>
         {say("import.accounts.go", { n: added + changed + preview.unchanged })}
       </ActionRow>

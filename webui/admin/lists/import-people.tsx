@@ -12,7 +12,7 @@ import { RelativeTime } from "../../shared/relative-time.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { AsideButton } from "../parts/drawer.tsx";
-import { RefusedRows } from "../parts/list-preview.tsx";
+import { ApprovalNotice, RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload } from "../parts/list-upload.tsx";
 import { SlipsForm } from "../parts/slips-form.tsx";
 import { GroupInput } from "../parts/unit-input.tsx";
@@ -159,6 +159,7 @@ function ImportSummary({
         {added + changed + refusedInAll === 0 && !credit ? say("import.nothing") : counts.join(" · ")}
       </Text>
       <RefusedRows rows={refused} count={refusedInAll} />
+      <ApprovalNotice {...preview} />
       <ProblemNotice error={error} />
       <Group>
         <Button
@@ -167,7 +168,7 @@ function ImportSummary({
           loading={isPending && !variables}
           onClick={() => mutate(false)}
         >
-          {credit && added + changed === 0
+          {credit && importing.isReady && added + changed === 0
             ? say("import.credit.go", { amount: money(credit.booked) })
             : say("import.go", { n: added + changed })}
         </Button>

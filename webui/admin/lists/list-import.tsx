@@ -2,7 +2,6 @@
 import type { ReactNode } from "react";
 import type { Answer } from "../../shared/api.ts";
 import { useFields } from "../../shared/fields.ts";
-import { TextField } from "../../shared/form.tsx";
 import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
@@ -10,13 +9,11 @@ import { uploadList } from "../parts/list-upload.tsx";
 import { useListPreview } from "./chosen-list.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { ListReading, ModelListLink, type ReadingQuery } from "./list-reading.tsx";
-import { type CreditChoice, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
+import { type CreditChoice, isComplete, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
 import { ListedPeople } from "./listed-people.tsx";
 
 const products = ["gespage", "papercut", "list"] as const;
 type Product = (typeof products)[number];
-
-const isNewMoney = ({ creditAs }: CreditChoice): boolean => creditAs === "taken" || creditAs === "offered";
 
 export type ImportResult = Answer<"POST /api/v1/imports">;
 
@@ -25,27 +22,21 @@ export type ImportResult = Answer<"POST /api/v1/imports">;
  * and puts its people into `group` unless that is empty.
  */
 export function useListImport(list: Blob, group: string) {
-  const form = useFields<{ reading: ReadingQuery; from: Product; credit: CreditChoice; again: string }>({
+  const form = useFields<{ reading: ReadingQuery; from: Product; credit: CreditChoice }>({
     reading: {},
     from: "list",
     credit: {},
-    again: "",
   });
   const { reading, from, credit } = form.values;
-  const again = (isNewMoney(credit) && form.values.again.trim()) || undefined;
-  const choices = { ...reading, from, again, creditAs: credit.creditAs, group: group.trim() || undefined };
+  const choices = { ...reading, from, ...toCreditQuery(credit), group: group.trim() || undefined };
   const { previewed, isCurrent, error } = useListPreview(list, choices);
   const preview = previewed?.preview;
   return {
     form,
     preview,
     error,
-    isReady: isCurrent && (preview?.credit === undefined || credit.creditAs !== undefined),
-    run: () =>
-      uploadList("POST /api/v1/imports", list, {
-        ...previewed?.query,
-        ...toCreditQuery(credit),
-      }),
+    isReady: isCurrent && (preview?.credit === undefined || isComplete(credit)),
+    run: () => uploadList("POST /api/v1/imports", list, previewed?.query),
   };
 }
 
@@ -85,21 +76,21 @@ export function ListReview({
   );
 }
 
-/** Asks which product the credit comes from, shows its sums, and offers to book an equal list again. */
-function CreditReview({ importing: { form, preview } }: { readonly importing: ListImporting }) {
+/** Asks which product a balance comes from, and shows the sums. */
+function CreditReview({ importing: { form, preview, isReady } }: { readonly importing: ListImporting }) {
   const { labelled, optionsOf } = useWords();
-  const { from, credit, again } = form.values;
-  const asksOccasion = isNewMoney(credit) && (again !== "" || Boolean(preview?.bookedAlready?.length));
+  const { from, credit } = form.values;
   return (
     <>
-      <SelectField
-        {...labelled("import.from")}
-        value={from}
-        data={optionsOf("import.from", products)}
-        change={form.set("from")}
-      />
-      {preview && credit.creditAs && <CreditSums answer={preview} />}
-      {asksOccasion && <TextField {...labelled("import.credit.again")} {...form.bind("again")} />}
+      {credit.creditAs === "carried-over" && (
+        <SelectField
+          {...labelled("import.from")}
+          value={from}
+          data={optionsOf("import.from", products)}
+          change={form.set("from")}
+        />
+      )}
+      {preview && isReady && <CreditSums answer={preview} />}
     </>
   );
 }

@@ -38,7 +38,12 @@ const fields = [
 
 /** The operator's choices, as the fields of the request's query. What is absent is left to the box. */
 export type ReadingQuery = Readonly<
-  Partial<Record<"columns" | "headerRow" | "sheet" | "dates" | "logins" | "same" | "creditAs", string>>
+  Partial<
+    Record<
+      "columns" | "headerRow" | "sheet" | "dates" | "logins" | "same" | "creditAs" | "creditUntil" | "name",
+      string
+    >
+  >
 >;
 
 export interface ReadingProps {
@@ -48,7 +53,7 @@ export interface ReadingProps {
 }
 
 /** The file types that the file picker offers. SIECLE delivers XML in a ZIP archive. */
-export const peopleFileTypes = ".csv,.txt,.tsv,.xlsx,.xml,.zip,text/csv";
+export const peopleFileTypes = ".csv,.txt,.tsv,.xlsx,.ods,.xml,.zip,text/csv";
 
 /** With more columns than this, their choices are shown on request. */
 const maxOpenColumns = 8;

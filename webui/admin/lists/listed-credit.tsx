@@ -1,4 +1,6 @@
 // Asks what the credit in an imported list is, and turns the answer into the import's query.
+import { TextField } from "../../shared/form.tsx";
+import { useWords } from "../../shared/words.tsx";
 import {
   type CreditOrigin,
   CreditOriginInput,
@@ -9,10 +11,22 @@ import {
 export interface CreditChoice {
   readonly creditAs?: CreditOrigin;
   readonly creditUntil?: string;
+  readonly name?: string;
 }
 
-export const toCreditQuery = ({ creditAs, creditUntil = "" }: CreditChoice): Record<string, string> => ({
+const isNewMoney = ({ creditAs }: CreditChoice): boolean => creditAs === "taken" || creditAs === "offered";
+
+/** Payments and gifts also need the name of their list. */
+export const isComplete = (choice: CreditChoice): boolean =>
+  isNewMoney(choice) ? Boolean(choice.name?.trim()) : choice.creditAs !== undefined;
+
+export const toCreditQuery = ({
+  creditAs,
+  creditUntil = "",
+  name = "",
+}: CreditChoice): Record<string, string> => ({
   ...(creditAs ? { creditAs } : {}),
+  ...(creditAs !== "carried-over" && name.trim() !== "" ? { name } : {}),
   ...(creditAs === "offered" && creditUntil !== "" ? { creditUntil } : {}),
 });
 
@@ -22,6 +36,7 @@ interface Props {
 }
 
 export function ListedCreditInput({ choice, change }: Props) {
+  const { labelled } = useWords();
   return (
     <>
       <CreditOriginInput
@@ -29,6 +44,15 @@ export function ListedCreditInput({ choice, change }: Props) {
         value={choice.creditAs}
         change={(creditAs) => change({ ...choice, creditAs })}
       />
+      {isNewMoney(choice) && (
+        <TextField
+          {...labelled("import.credit.name")}
+          required
+          maxLength={64}
+          value={choice.name ?? ""}
+          change={(name) => change({ ...choice, name })}
+        />
+      )}
       {choice.creditAs === "offered" && (
         <LastDayInput
           value={choice.creditUntil ?? ""}

@@ -1,6 +1,7 @@
 // Page that starts a new school year from a list of users, with a preview of the changes and totals, and an
 // undo.
 import { Button, Group, Loader, NumberInput, SimpleGrid, Stack, Text, TextInput } from "@mantine/core";
+import { useDebouncedValue, useDidUpdate } from "@mantine/hooks";
 import { useState } from "react";
 import type { SchoolYearPreview } from "../../../daemon/features/lists/routes/school-year.ts";
 import { useAction, useApiAction } from "../../shared/actions.ts";
@@ -10,7 +11,7 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { Hint, ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ExpiryInput } from "../parts/expiry-input.tsx";
-import { RefusedRows } from "../parts/list-preview.tsx";
+import { ApprovalNotice, RefusedRows } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { PageHead } from "../parts/page-head.tsx";
 import { Section } from "../parts/section.tsx";
@@ -21,7 +22,7 @@ import { PastImports } from "./import-people.tsx";
 import { ListReading, ModelListLink, peopleFileTypes, type ReadingQuery } from "./list-reading.tsx";
 import { CreditSums } from "./credit-sums.tsx";
 import { ListedPeople } from "./listed-people.tsx";
-import { type CreditChoice, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
+import { type CreditChoice, isComplete, ListedCreditInput, toCreditQuery } from "./listed-credit.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { FigureTable } from "../parts/figure-table.tsx";
 
@@ -183,19 +184,12 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
   const { say, count } = useWords();
   const form = useFields({ choice: {} as CreditChoice });
   const { choice } = form.values;
-  const reread = (next: ReadingQuery): void =>
-    change({ ...next, ...(choice.creditAs && { creditAs: choice.creditAs }) });
-  const choose = (next: CreditChoice): void => {
-    form.setValues({ choice: next });
-    if (next.creditAs && next.creditAs !== choice.creditAs) change({ ...query, creditAs: next.creditAs });
-  };
-  const begin = useAction(() =>
-    uploadList("POST /api/v1/school-year", list, {
-      ...query,
-      ...year,
-      ...toCreditQuery(choice),
-    }),
-  );
+  const [credit] = useDebouncedValue(JSON.stringify(toCreditQuery(choice)), 300);
+  const reread = ({ name: _name, creditUntil: _until, ...next }: ReadingQuery): void =>
+    change({ ...next, ...JSON.parse(credit) });
+  useDidUpdate(() => reread(query), [credit]);
+  const isReady = isCurrent && credit === JSON.stringify(toCreditQuery(choice));
+  const begin = useAction(() => uploadList("POST /api/v1/school-year", list, { ...query, ...year }));
   const undo = useApiAction("DELETE /api/v1/imports/{import}", (id: string) => ({ params: { import: id } }));
   const { before, after, refused } = begin.data ?? preview;
   const counts = [
@@ -216,8 +210,9 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
         </Hint>
       )}
       <RefusedRows rows={refused} count={Math.max(preview.refusedInAll, refused.length)} />
-      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={choose} />}
-      {choice.creditAs && <CreditSums answer={begin.data ?? preview} isDone={begin.isSuccess} />}
+      <ApprovalNotice {...preview} />
+      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={form.set("choice")} />}
+      {isComplete(choice) && <CreditSums answer={begin.data ?? preview} isDone={begin.isSuccess} />}
       <Group>
         {begin.data ? (
           !undo.data && (
@@ -234,7 +229,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
             action={begin}
             variant="filled"
             disabled={
-              !isCurrent || preview.needsColumns || (preview.credit !== undefined && !choice.creditAs)
+              !isReady || preview.needsColumns || (preview.credit !== undefined && !isComplete(choice))
             }
           >
             {say("year.begin")}

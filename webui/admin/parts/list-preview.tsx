@@ -51,6 +51,11 @@ export function UnusedInput({ unused = [] }: { readonly unused: readonly string[
   );
 }
 
+export function ApprovalNotice({ needsApproval }: { readonly needsApproval?: true }) {
+  const { say } = useWords();
+  return needsApproval && <Text>{say("import.needs-approval")}</Text>;
+}
+
 interface RefusedProps {
   readonly rows: readonly { readonly row: number; readonly why: string }[];
   /** Total number of rejected rows, if `rows` holds only the first few. */
@@ -60,7 +65,7 @@ interface RefusedProps {
 export function RefusedRows({ rows, count = rows.length }: RefusedProps) {
   const { say } = useWords();
   if (count === 0) return null;
-  const named = rows.map(({ row, why }) => ({ row: say("import.row", { row }), why }));
+  const named = rows.map(({ row, why }) => ({ row: row === 0 ? "" : say("import.row", { row }), why }));
   return <RowProblems title={say("import.refused", { n: count })} rows={named} />;
 }
 
@@ -76,7 +81,8 @@ export function RowProblems({
       <Stack gap={4} mah={240} style={{ overflowWrap: "anywhere", overflowY: "auto" }} tabIndex={0}>
         {rows.map(({ row, why }) => (
           <Text key={`${row} ${why}`} size="sm">
-            <b>{row}</b> · {why}
+            {row && <b>{row} · </b>}
+            {why}
           </Text>
         ))}
       </Stack>

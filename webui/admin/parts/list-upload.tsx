@@ -28,7 +28,7 @@ interface Props {
 }
 
 /** Area that accepts the data to import: a dropped or chosen file, or rows pasted from a spreadsheet. */
-export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,text/csv", drop }: Props) {
+export function ListUpload({ bring, accept = ".csv,.txt,.tsv,.xlsx,.ods,text/csv", drop }: Props) {
   const { say } = useWords();
   const [isDraggingOver, setDraggingOver] = useState(false);
   return (

@@ -43,7 +43,7 @@ export function StatementReconciliation() {
         {data.contracts.map(({ name, title = name }) => (
           <UploadButton
             key={name}
-            accept=".csv,.txt,.tsv,.xlsx,text/csv"
+            accept=".csv,.txt,.tsv,.xlsx,.ods,text/csv"
             onChange={(file) => file && mutate({ contract: name, file })}
             loading={isPending}
           >

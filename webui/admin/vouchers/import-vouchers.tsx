@@ -9,7 +9,7 @@ import { SelectField } from "../../shared/select-field.tsx";
 import { ProblemNotice, SuccessAlert } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { type CreditOrigin, CreditOriginInput, listedCreditOrigins } from "../parts/credit-origin.tsx";
-import { ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
+import { ApprovalNotice, ListColumns, RefusedRows, UnusedInput } from "../parts/list-preview.tsx";
 import { ListUpload, uploadList } from "../parts/list-upload.tsx";
 import { FigureTable } from "../parts/figure-table.tsx";
 import { localeOf } from "../../../daemon/words/languages.ts";
@@ -80,6 +80,7 @@ export function VoucherImport() {
       {preview.count > 0 && <VoucherTotals preview={preview} />}
       <UnusedInput unused={preview.unused} />
       <RefusedRows rows={preview.problems} count={preview.refusedInAll} />
+      <ApprovalNotice {...preview} />
       <CreditOriginInput
         label={say("voucher.origin")}
         texts="voucher.origin"

@@ -22,8 +22,8 @@ export const invitationRoutes = defineRoutes("cluster", {
   },
   "POST /api/v1/cluster/invitations": {
     summary: {
-      en: "Invite boxes from a CSV or XLSX body with a name and a location in each row, and its site in a column `site`. Each gets a single-use join token, valid for 30 days and returned only here",
-      fr: "Inviter des boîtiers à partir d'un corps CSV ou XLSX, un nom et un lieu par ligne, et le site dans une colonne `site`. Chacun reçoit un jeton à usage unique, valable 30 jours et renvoyé ici seulement",
+      en: "Invite boxes from a CSV, XLSX or ODS body with a name and a location in each row, and its site in a column `site`. Each gets a single-use join token, valid for 30 days and returned only here",
+      fr: "Inviter des boîtiers à partir d'un corps CSV, XLSX ou ODS, un nom et un lieu par ligne, et le site dans une colonne `site`. Chacun reçoit un jeton à usage unique, valable 30 jours et renvoyé ici seulement",
     },
     who: "operator",
     permission: "cluster.change",

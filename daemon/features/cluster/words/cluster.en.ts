@@ -58,7 +58,7 @@ export const cluster = {
   "cli.help.cluster": "Boxes that share one ledger",
   "cli.help.cluster.init": "Start a cluster with this box",
   "cli.help.cluster.token": "Create a token to add one box",
-  "cli.help.cluster.invite": "Create a token for each box of a list (CSV or XLSX: name, place)",
+  "cli.help.cluster.invite": "Create a token for each box of a list (CSV, XLSX or ODS: name, place)",
   "cli.help.cluster.invited": "List the boxes that are expected",
   "cli.help.cluster.uninvite": "Cancel the token of a box that is expected",
   "cli.help.cluster.join": "Join with a token; this box must be new, or a former member",

@@ -62,7 +62,7 @@ export const cluster: Translation<typeof english> = {
   "cli.help.cluster": "Boîtiers qui partagent les mêmes comptes",
   "cli.help.cluster.init": "Commencer un ensemble avec ce boîtier",
   "cli.help.cluster.token": "Créer un jeton pour ajouter un boîtier",
-  "cli.help.cluster.invite": "Créer un jeton pour chaque boîtier d'une liste (CSV ou XLSX : nom, lieu)",
+  "cli.help.cluster.invite": "Créer un jeton pour chaque boîtier d'une liste (CSV, XLSX ou ODS : nom, lieu)",
   "cli.help.cluster.invited": "Lister les boîtiers attendus",
   "cli.help.cluster.uninvite": "Annuler le jeton d'un boîtier attendu",
   "cli.help.cluster.join": "Rejoindre avec un jeton ; ce boîtier doit être neuf, ou un ancien membre",

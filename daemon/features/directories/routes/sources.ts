@@ -383,8 +383,8 @@ export const sourceRoutes = defineRoutes("people", {
   },
   "POST /api/v1/sources/{source}/file": {
     summary: {
-      en: "Upload a source's user list as a CSV or XLSX body and synchronise it. Creates the source if needed",
-      fr: "Importer la liste d'une source (corps CSV ou XLSX) et la synchroniser. Crée la source si besoin",
+      en: "Upload a source's user list as a CSV, XLSX or ODS body and synchronise it. Creates the source if needed",
+      fr: "Importer la liste d'une source (corps CSV, XLSX ou ODS) et la synchroniser. Crée la source si besoin",
     },
     who: "operator",
     permission: "people.import",

@@ -57,14 +57,20 @@ export class ListEraser {
       fields[i] === undefined || fields[i] === "comment" ? erased.cutOutOf(cell, at, "label") : cell;
     let kept: Cells[] = [];
     let isChanged = false;
-    for await (const { row, cells } of rowsInTurns(rows)) {
+    for await (const { row, cells, hidden } of rowsInTurns(rows)) {
       const isTheirs = theirs.has(row);
       const cleaned =
         row >= firstRow ? cells.map(clean) : cells.map((cell) => erased.cutOutOf(cell, at, "label"));
       isChanged ||= isTheirs || cleaned.some((cell, i) => cell !== cells[i]);
       // A header that is chosen by its number has to stay on its row. Row 1 names the separator.
       if (options.headerRow && row === list.headerRow) kept = Array.from({ length: row - 2 }, () => []);
-      if (!isTheirs) kept.push(cleaned);
+      // CSV cannot hide a row, so its credit would be booked.
+      if (!isTheirs)
+        kept.push(
+          hidden && row >= firstRow
+            ? cleaned.map((cell, i) => (fields[i] === "credit" ? "" : cell))
+            : cleaned,
+        );
     }
     // The box drops a workbook's other sheets, because it cannot tell which people they mention.
     const hasOtherSheets = sheet.sheets.length + sheet.hiddenSheets.length > 1;

@@ -3,11 +3,15 @@ import { type Context, type Lines, text } from "../../../cli/declare.ts";
 import { creditOptions } from "../../credit/cli.ts";
 import type { CreditView } from "../routes/listed-credit.ts";
 
-export const listedCreditOptions = { ...creditOptions, again: text("cli.option.credit-again") };
+export const listedCreditOptions = {
+  ...creditOptions,
+  name: text("cli.option.list-name"),
+  again: text("cli.option.credit-again"),
+};
 
 export function formatListedCredit(
   { say, money, date }: Context,
-  { credit, bookedAlready = [], creditedNewcomers, overlap }: CreditView,
+  { credit, bookedAlready = [], corrected = [], creditedNewcomers, overlap }: CreditView,
   {
     dryRun,
     texts = "import.credit",
@@ -27,10 +31,12 @@ export function formatListedCredit(
     credit.unreadable > 0 && say("import.credit.unreadable", { n: credit.unreadable }),
     overlap !== undefined && say("import.credit.overlap", { n: overlap }),
     creditedNewcomers && say("import.credit.newcomers", { logins: creditedNewcomers.join(", ") }),
+    corrected.map(({ login, before, after }) =>
+      say("import.credit.corrected", { login, before: money(before), after: money(after) }),
+    ),
     bookedAlready.map(({ amount, at, ...row }) =>
       say("import.credit.already.row", { ...row, amount: money(amount), date: date(at) }),
     ),
     bookedAlready.length > 0 && say("cli.import.again"),
-    bookedAlready.length > 0 && credit.booked !== 0 && !dryRun && say("cli.import.again.undo"),
   ];
 }

@@ -3,7 +3,13 @@ import { z } from "zod";
 import { spans } from "../../../domain/calendar.ts";
 import { creditOrigins } from "../../../domain/money/credit-origin.ts";
 import { defineRoutes, note, usualSafeguards } from "../../../http/route.ts";
-import { columnChoice, listColumns, refusedRow, unusedFields } from "../../../http/schemas/list-files.ts";
+import {
+  columnChoice,
+  listColumns,
+  needsApproval,
+  refusedRow,
+  unusedFields,
+} from "../../../http/schemas/list-files.ts";
 import { moneyOut, time, typedLogin } from "../../../http/schemas/shapes.ts";
 import { lastDay } from "../../credit/routes.ts";
 import { buildTariffSchema, largeFormatOut, priceFields, sizesOut } from "../../printers/routes.ts";
@@ -34,6 +40,7 @@ export const importPreview = z
     /** The first thousand refused rows. */
     refused: z.array(refusedRow),
     refusedInAll: z.int(),
+    needsApproval,
     /** The first thousand accounts that end at once, because their people have left or are switched off. */
     ending: z.array(z.object({ login: z.string(), name: z.string() })).exactOptional(),
     endingInAll: z.int().exactOptional(),
@@ -61,6 +68,8 @@ export const importPreview = z
   .meta({ id: "ImportPreview" });
 export type ImportPreview = z.output<typeof importPreview>;
 
+const listName = z.string().trim().min(1).max(64).exactOptional();
+
 export const importQuery = z.strictObject({
   columns: columnChoice(field.options),
   from: z
@@ -74,18 +83,18 @@ export const importQuery = z.strictObject({
     ),
   creditAs,
   creditUntil: lastDay,
-  again: z
-    .string()
-    .trim()
-    .min(1)
-    .max(64)
-    .exactOptional()
-    .meta(
-      note(
-        "Books a list that equals an earlier one, once for this name, such as `2027-03`",
-        "enregistre une liste identique à une précédente, une fois pour ce nom, comme `2027-03`",
-      ),
+  name: listName.meta(
+    note(
+      "The name of a list of payments or gifts. Sent again under this name, it books only the difference, and takes back what is gone",
+      "nom d'une liste de paiements ou de cadeaux. Renvoyée sous ce nom, seule la différence est enregistrée, et ce qui a disparu est repris",
     ),
+  ),
+  again: listName.meta(
+    note(
+      "Books a list that equals an earlier one, once for this name, such as `2027-03`",
+      "enregistre une liste identique à une précédente, une fois pour ce nom, comme `2027-03`",
+    ),
+  ),
   ...readingQuery,
 });
 
@@ -137,6 +146,7 @@ const accountCounts = {
 export const accountsPreview = z
   .object({
     columns: listColumns(accountField),
+    needsApproval,
     ...accountCounts,
   })
   .meta({ id: "SharedAccountsPreview" });
@@ -185,8 +195,8 @@ export const listedLogins = z
 export const importRoutes = defineRoutes("people", {
   "POST /api/v1/imports/preview": {
     summary: {
-      en: "Preview a user import from a CSV or XLSX body",
-      fr: "Prévisualiser un import d'utilisateurs (corps CSV ou XLSX)",
+      en: "Preview a user import from a CSV, XLSX or ODS body",
+      fr: "Prévisualiser un import d'utilisateurs (corps CSV, XLSX ou ODS)",
     },
     who: "operator",
     permission: "people.change",
@@ -261,8 +271,8 @@ export const importRoutes = defineRoutes("people", {
   },
   "POST /api/v1/prices/preview": {
     summary: {
-      en: "Preview a price list from a CSV or XLSX body, with one profile in each row",
-      fr: "Prévisualiser une liste de prix (corps CSV ou XLSX), un tarif par ligne",
+      en: "Preview a price list from a CSV, XLSX or ODS body, with one profile in each row",
+      fr: "Prévisualiser une liste de prix (corps CSV, XLSX ou ODS), un tarif par ligne",
     },
     subject: "prices",
     who: "operator",

@@ -33,6 +33,8 @@ export const creditAnswer = {
     .int()
     .exactOptional()
     .meta(note("The number of amounts that are booked", "nombre de montants enregistrés")),
+  /** The first thousand people for whom a named list had booked another sum. */
+  corrected: z.array(z.object({ login: z.string(), before: moneyOut, after: moneyOut })).exactOptional(),
   bookedAlready: z
     .array(z.object({ row: z.int(), login: z.string(), amount: moneyOut, at: time }))
     .exactOptional()

@@ -3,7 +3,7 @@
 export const imports = {
   "import.open": "Import a list",
   "import.choose": "Choose a file",
-  "import.drop": "Or drop it here: Excel or CSV.",
+  "import.drop": "Or drop it here: Excel, ODS or CSV.",
   "import.paste": "Or paste a list",
   "import.paste.hint": "Copy the rows from your spreadsheet.",
   "import.read": "Read the list",
@@ -69,7 +69,8 @@ export const imports = {
   "import.price.areaColor": "m² colour",
   "import.price.length": "Metre black and white",
   "import.price.lengthColor": "Metre colour",
-  "import.price.needs-update": "The prices of {what} can be imported once every box has the update.",
+  "import.price.no-mono": "No price for A4 in black. Fill it in, or choose its column.",
+  "import.price.out-of-range": "A price of {what} is too high.",
   "import.price.two-measures": "{what} has prices both by area and by length.",
   "cli.help.price.import": "Import prices from a spreadsheet, one price a row",
   "import.accounts": "Import shared accounts",
@@ -109,8 +110,6 @@ export const imports = {
   "import.account.kept-quota": "“{what}” has a quota of money. Turn it into a budget under Money › Budgets.",
   "import.account.no-limit": "“{what}” has no limit: its balance is not imported.",
   "import.account.debt": "“{what}” starts at 0: its debt is not imported.",
-  "import.account.not-now":
-    "{what} was left unchanged: this field comes from a directory, or was just changed.",
   "cli.option.accounts-period":
     "With --accounts: fill each budget up to its imported balance every such period",
   "cli.option.accounts": "Shared accounts, such as PaperCut's: each becomes an activity or a department",
@@ -118,6 +117,7 @@ export const imports = {
   "import.changed": { one: "{n} person to update", other: "{n} people to update" },
   "import.unchanged": { one: "{n} already up to date", other: "{n} already up to date" },
   "import.refused": { one: "{n} row skipped", other: "{n} rows skipped" },
+  "import.needs-approval": "A second administrator will have to approve this import.",
   "import.row": "Row {row}",
   "import.go": { one: "Import {n} person", other: "Import {n} people" },
   "import.nothing": "Everyone in this list is up to date.",
@@ -151,6 +151,8 @@ export const imports = {
     "“{what}” looks like a date made by Excel. Enter it again as text, or in [brackets] if it is right.",
   "import.why.made-number":
     "“{what}” is written like an amount. Format the column as text, and enter it again.",
+  "import.why.hidden": "This row is hidden. Show it or delete it in the spreadsheet.",
+  "import.why.empty": "A cell is empty. Fill it in, or check the columns.",
   "import.why.header": "This row repeats the column names.",
   "import.why.unnamed": "No name.",
   "import.why.name-twice": "This name is already on row {what}.",
@@ -184,9 +186,10 @@ export const imports = {
   "import.why.not-now": "{what} was just changed by someone else.",
   "detail.no-row-because": "no row can be used. Row {row}: {why}",
   "detail.list-empty": "the list is empty",
-  "detail.list-old-excel": "this is an old or locked Excel file. Save it as XLSX without a password",
+  "detail.list-old-excel":
+    "this is an old Excel file, or a locked file. Save it as XLSX or ODS without a password",
   "detail.list-damaged": "the file is damaged. Save it again as CSV",
-  "detail.list-no-list": "this is neither Excel nor CSV",
+  "detail.list-no-list": "this is neither Excel nor CSV nor ODS",
   "detail.list-too-large": "the list is too long: 100,000 rows and 20 MB at most",
   "detail.list-too-wide":
     "the list has more than 1,000 columns, or a cell with more than 32,767 characters. Check its quotation marks, and delete what is not needed",

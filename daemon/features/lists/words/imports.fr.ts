@@ -6,7 +6,7 @@ import type { imports as english } from "./imports.en.ts";
 export const imports: Translation<typeof english> = {
   "import.open": "Importer une liste",
   "import.choose": "Choisir un fichier",
-  "import.drop": "Ou déposez-le ici : Excel ou CSV.",
+  "import.drop": "Ou déposez-le ici : Excel, ODS ou CSV.",
   "import.paste": "Ou collez une liste",
   "import.paste.hint": "Copiez les lignes de votre tableur.",
   "import.read": "Lire la liste",
@@ -72,7 +72,8 @@ export const imports: Translation<typeof english> = {
   "import.price.areaColor": "m² couleur",
   "import.price.length": "Mètre noir et blanc",
   "import.price.lengthColor": "Mètre couleur",
-  "import.price.needs-update": "Les prix de {what} s'importeront quand tous les boîtiers seront à jour.",
+  "import.price.no-mono": "Il manque le prix du A4 en noir. Saisissez-le, ou choisissez sa colonne.",
+  "import.price.out-of-range": "Un prix de {what} est trop élevé.",
   "import.price.two-measures": "{what} a des prix à la fois au m² et au mètre.",
   "cli.help.price.import": "Importer des prix d'un tableur, un tarif par ligne",
   "import.accounts": "Importer des comptes partagés",
@@ -112,7 +113,6 @@ export const imports: Translation<typeof english> = {
   "import.account.kept-quota": "« {what} » a un quota en argent. Changez-le en budget sous Argent › Budgets.",
   "import.account.no-limit": "« {what} » est sans limite : son solde n'est pas importé.",
   "import.account.debt": "« {what} » commence à 0 : sa dette n'est pas importée.",
-  "import.account.not-now": "{what} reste inchangé : ce champ vient d'un annuaire, ou vient d'être modifié.",
   "cli.option.accounts-period":
     "Avec --accounts : ramener chaque budget à son solde importé à chaque période",
   "cli.option.accounts":
@@ -121,6 +121,7 @@ export const imports: Translation<typeof english> = {
   "import.changed": { one: "{n} personne à modifier", other: "{n} personnes à modifier" },
   "import.unchanged": { one: "{n} déjà à jour", other: "{n} déjà à jour" },
   "import.refused": { one: "{n} ligne ignorée", other: "{n} lignes ignorées" },
+  "import.needs-approval": "Un second administrateur devra approuver cet import.",
   "import.row": "Ligne {row}",
   "import.go": { one: "Importer {n} personne", other: "Importer {n} personnes" },
   "import.nothing": "Toutes les personnes de cette liste sont à jour.",
@@ -158,6 +159,8 @@ export const imports: Translation<typeof english> = {
     "« {what} » ressemble à une date créée par Excel. Ressaisissez la valeur au format Texte, ou entre [crochets] si elle est juste.",
   "import.why.made-number":
     "« {what} » est écrit comme un montant. Mettez la colonne au format Texte, puis ressaisissez la valeur.",
+  "import.why.hidden": "Cette ligne est masquée. Affichez-la ou supprimez-la dans le tableur.",
+  "import.why.empty": "Une cellule est vide. Remplissez-la, ou vérifiez les colonnes.",
   "import.why.header": "Cette ligne répète les titres des colonnes.",
   "import.why.unnamed": "Pas de nom.",
   "import.why.name-twice": "Ce nom est déjà à la ligne {what}.",
@@ -196,9 +199,9 @@ export const imports: Translation<typeof english> = {
   "detail.no-row-because": "aucune ligne n'est utilisable. Ligne {row} : {why}",
   "detail.list-empty": "la liste est vide",
   "detail.list-old-excel":
-    "c'est un ancien fichier Excel, ou protégé. Enregistrez-le en XLSX sans mot de passe",
+    "c'est un ancien fichier Excel, ou un fichier verrouillé. Enregistrez-le en XLSX ou ODS, sans mot de passe",
   "detail.list-damaged": "le fichier est endommagé. Enregistrez-le de nouveau en CSV",
-  "detail.list-no-list": "ce n'est ni de l'Excel ni du CSV",
+  "detail.list-no-list": "ce n'est ni un fichier Excel, ni un CSV, ni un ODS",
   "detail.list-too-large": "la liste est trop longue : 100 000 lignes et 20 Mo au plus",
   "detail.list-too-wide":
     "la liste a plus de 1 000 colonnes, ou une cellule de plus de 32 767 caractères. Vérifiez ses guillemets et supprimez ce qui est inutile",

@@ -14,8 +14,15 @@ export const listedCredit = {
   "import.credit.newcomers": "Money goes to new accounts: {logins}. Check the spelling.",
   "import.credit.overlap":
     "An earlier list had {n} of these amounts too. If this one replaces it, undo the earlier import.",
-  "import.credit.again": "Is it new money? Name the occasion",
-  "import.credit.again.hint": "Such as “March 2027”. The whole list is booked once for each name.",
+  "import.credit.name": "Name of this list",
+  "import.credit.name.hint": "Such as “March 2027, class 3A”. Use the same name only to correct this list.",
+  "import.credit.corrected": "{login}: {after} instead of {before}.",
+  "import.why.credit-spent": "Too little credit is left to take the difference back from {what}.",
+  "import.why.credit-kept": "Nothing is taken back from {what} until the skipped rows are corrected.",
+  "detail.list-name": "only payments and gifts have one. Give --credit-as taken or offered, without --again",
+  "detail.list-other-kind": "a list of the other kind, payments or gifts, has it. Choose another",
+  "detail.list-no-amounts": "no column is known to hold the amounts. Name it “Amount”",
+  "cli.option.list-name": "The name of a list of payments or gifts; sent again, it books only the difference",
   "import.credit.count": { one: "{n} amount to book", other: "{n} amounts to book" },
   "import.credit.go": "Book {amount}",
   "import.past.credit": "{amount} of credit",
@@ -23,8 +30,7 @@ export const listedCredit = {
     "{what} already got another opening balance. Import new money as a payment or a gift, with no product.",
   "import.why.source-credit-once":
     "The new amount of {what} is not booked: a source gives credit once. Import payments as a list.",
-  "import.why.same-amount":
-    "Same person and amount as row {what}. If both count, put this one in a list of its own.",
+  "import.why.same-amount": "Same person and amount as row {what}. If both count, add them up in one row.",
   "import.why.credit-of-leaver": "{what} has left or is switched off, and gets no credit.",
   "import.why.credit-account-gone":
     "{what} is not added: this amount was booked for an account that is now closed or renamed.",
@@ -33,7 +39,6 @@ export const listedCredit = {
     "The amount of {what} could not be booked now. Send the same list again later.",
   "cli.option.credit-again": "Book an equal list again, once for this name, such as 2027-03",
   "cli.import.again":
-    "These rows are not booked again. If the whole list is new money, name the occasion: --again 2027-03.",
-  "cli.import.again.undo": "In that case undo this import first.",
+    "These rows are not booked again. If they are new money, give the list a new name with --name.",
   "cli.import.credited": "People: {added} new, {changed} with changed details. Amounts: {credited} new.",
 } as const;

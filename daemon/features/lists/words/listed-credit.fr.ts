@@ -17,8 +17,19 @@ export const listedCredit: Translation<typeof english> = {
   "import.credit.newcomers": "De nouveaux comptes sont crédités : {logins}. Vérifiez l'orthographe.",
   "import.credit.overlap":
     "Une liste précédente avait aussi {n} de ces montants. Si celle-ci la remplace, annulez l'import précédent.",
-  "import.credit.again": "Ce sont de nouvelles sommes ? Nommez l'occasion",
-  "import.credit.again.hint": "Par exemple « mars 2027 ». Toute la liste est enregistrée une fois par nom.",
+  "import.credit.name": "Nom de cette liste",
+  "import.credit.name.hint":
+    "Par exemple « mars 2027, 3e A ». Ne le réutilisez que pour corriger cette liste.",
+  "import.credit.corrected": "{login} : {after} au lieu de {before}.",
+  "import.why.credit-spent": "Le crédit de {what} ne suffit plus pour reprendre la différence.",
+  "import.why.credit-kept": "Rien n'est repris à {what} avant la correction des lignes ignorées.",
+  "detail.list-name":
+    "seuls les paiements et les cadeaux en ont un. Indiquez --credit-as taken ou offered, sans --again",
+  "detail.list-other-kind":
+    "une liste de l'autre sorte, paiements ou cadeaux, le porte déjà. Choisissez-en un autre",
+  "detail.list-no-amounts": "aucune colonne de montants n'est reconnue. Nommez-la « Montant »",
+  "cli.option.list-name":
+    "Nom d'une liste de paiements ou de cadeaux ; renvoyée, seule la différence est enregistrée",
   "import.credit.count": { one: "{n} montant à enregistrer", other: "{n} montants à enregistrer" },
   "import.credit.go": "Enregistrer {amount}",
   "import.past.credit": "{amount} de crédit",
@@ -27,7 +38,7 @@ export const listedCredit: Translation<typeof english> = {
   "import.why.source-credit-once":
     "Le nouveau montant de {what} est ignoré : une source ne crédite qu'une fois. Importez une liste de paiements.",
   "import.why.same-amount":
-    "Même personne et même montant qu'à la ligne {what}. Si les deux comptent, mettez celle-ci dans une liste à part.",
+    "Même personne et même montant qu'à la ligne {what}. Si les deux comptent, additionnez-les sur une ligne.",
   "import.why.credit-of-leaver": "Le compte de {what} est terminé ou désactivé, et n'est pas crédité.",
   "import.why.credit-account-gone":
     "{what} n'est pas ajouté : ce montant est allé à un compte fermé ou renommé depuis.",
@@ -37,8 +48,7 @@ export const listedCredit: Translation<typeof english> = {
   "cli.option.credit-again":
     "Enregistrer de nouveau une liste identique, une fois pour ce nom, comme 2027-03",
   "cli.import.again":
-    "Ces lignes ne sont pas enregistrées de nouveau. Si toute la liste est nouvelle, nommez l'occasion : --again 2027-03.",
-  "cli.import.again.undo": "Dans ce cas, annulez d'abord cet import.",
+    "Ces lignes sont déjà enregistrées. Pour de nouvelles sommes, donnez un nouveau nom avec --name.",
   "cli.import.credited":
     "Personnes : {added} nouvelles, {changed} dont la fiche change. Nouveaux montants : {credited}.",
 };

@@ -123,8 +123,8 @@ export const paymentRoutes = defineRoutes("books", {
   },
   "POST /api/v1/payment-contracts/{contract}/statement": {
     summary: {
-      en: "Reconcile a provider's statement, sent as a CSV or XLSX body, with the recorded payments",
-      fr: "Rapprocher le relevé d'un prestataire (corps CSV ou XLSX) des paiements enregistrés",
+      en: "Reconcile a provider's statement, sent as a CSV, XLSX or ODS body, with the recorded payments",
+      fr: "Rapprocher le relevé d'un prestataire (corps CSV, XLSX ou ODS) des paiements enregistrés",
     },
     who: "operator",
     permission: "ledger.verify",

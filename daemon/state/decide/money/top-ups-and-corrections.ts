@@ -54,10 +54,11 @@ export interface CreditCommands {
   adjust: { input: { user: UserId; amount: Money; reason: string; own?: true }; answer: { balance: Money } };
   /**
    * Reverses the payment that the command `payment` booked without a till, and its VAT. The command's id is
-   * derived from the payment, so that happens only once.
+   * derived from the payment, so that happens only once. A named list reverses only a `part`, which follows the
+   * amount reversed `before`, and has ids of its own.
    */
   "take-back-top-up": {
-    input: { user: UserId; payment: CommandId; reason: string };
+    input: { user: UserId; payment: CommandId; reason: string; part?: { before: number; amount: Money } };
     answer: { balance: Money };
   };
   /**
@@ -164,17 +165,20 @@ function topUp(command: Command<"top-up">, view: View): CreditCommands["top-up"]
 
 /** Reverses a payment that went through no till. Refused if the user's own money no longer covers it. */
 function takeBackTopUp(command: Command<"take-back-top-up">, view: View): { balance: Money } | Refusal {
-  const { user, id } = command;
-  if (id !== undoIdOf(command.payment)) return badInput("id", "key");
+  const { user, id, part } = command;
+  if (!part && id !== undoIdOf(command.payment)) return badInput("id", "key");
   const payment = view.past(command.payment)[0]?.id ?? rowId(command.payment, 0);
   const paid = findMoneyRow(view, payment);
   const amount = paid?.legs[0]?.amount ?? 0;
   if (paid?.user !== user || movementOfRow(paid) !== "top-up" || paid.suspense || amount <= 0)
     return notFound("receipt", payment);
-  const vat = taxReversal(view, { user, payment, before: 0, after: amount });
-  return moveCredit({ ...command, amount: money(-amount) }, view, {
+  const { before, amount: reversed } = part ?? { before: 0, amount };
+  if (before < 0 || reversed <= 0 || before + reversed > amount) return badInput("amount", "positive");
+  const vat = taxReversal(view, { user, payment, before, after: before + reversed });
+  return moveCredit({ ...command, amount: money(-reversed) }, view, {
     movement: "top-up",
     names: { ...vat, corrects: payment },
+    ...(part && { limit: "payable" }),
   });
 }
 

@@ -177,10 +177,9 @@ test("an import awaiting approval is stored encrypted and is never applied twice
   await judge(other, true);
   let runs = 0;
   const failing = partial<PeopleImporter>({
-    preview: deps.importer.preview.bind(deps.importer),
     run: () => Promise.reject(new Error(`stopped ${++runs}`)),
   });
-  const importer = { preview: failing.preview, within: () => failing };
+  const importer = { within: () => failing };
   for (let i = 0; i < 3; i++) await carryOutApprovedActs({ ...deps, importer });
   assert.equal(runs, 1);
   assert.equal((await acts())[0].state, "failed");

@@ -113,8 +113,9 @@ const choices = { kind: "activity" } as const;
 
 test("the import of shared accounts skips separator lines", async (t) => {
   const { accounts } = await setUp(t);
-  const looked = await accounts.preview(
+  const looked = await accounts.run(
     list(["Account Name,Balance", "-----,", "Physics,5.00", "```"]),
+    by,
     choices,
   );
   assert.ok(!isRefusal(looked));
@@ -123,7 +124,8 @@ test("the import of shared accounts skips separator lines", async (t) => {
 
 test("PaperCut's shared accounts are imported as billing codes, with their members and balance", async (t) => {
   const { accounting, accounts, people, of, budgets } = await setUp(t);
-  const looked = await accounts.preview(list(exported), choices);
+  const rehearsed = () => accounts.within({ accounting: accounting.rehearse(), isRehearsal: true });
+  const looked = await rehearsed().run(list(exported), by, choices);
   assert.ok(!isRefusal(looked));
   const { added, members, unlimited, credit } = looked;
   assert.deepEqual(
@@ -143,7 +145,7 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
       },
     ],
   );
-  assert.deepEqual(looked.gifts, { amount: 1_555_000, unlimited: true });
+  assert.deepEqual(looked.size, { kind: "import", people: 3, amount: 1_555_000, unlimited: true });
   assert.deepEqual(budgets(), [], "looking changes nothing");
 
   const done = await accounts.run(list(exported), by, choices);
@@ -178,7 +180,7 @@ test("PaperCut's shared accounts are imported as billing codes, with their membe
     ["Physics / Lab 2", undefined, undefined, undefined],
   ]);
 
-  const again = await accounts.preview(list(exported), choices);
+  const again = await rehearsed().run(list(exported), by, choices);
   assert.ok(!isRefusal(again));
   assert.deepEqual(
     [again.added, again.changed, again.unchanged, again.members, again.credit.after, again.credit.already],

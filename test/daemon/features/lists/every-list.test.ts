@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import writeWorkbook from "write-excel-file/node";
 import { findDamage } from "../../../../daemon/runtime/sheets/damage.ts";
+import { toOpenDocument } from "../../../fixtures/open-document.ts";
 import { listKinds, startListBox } from "./every-list-fixture.ts";
 
 /** Writes a workbook with the list, a second sheet and a hidden one. */
@@ -42,6 +43,63 @@ test("every kind of list names its unused sheets, columns and rows, and refuses 
     ])
       assert.ok(answer.includes(part), `${kind} lacks ${part}: ${answer}`);
   }
+});
+
+test("every kind of list is read from ODS, and names the row that a filter hides", async (t) => {
+  const { send } = await startListBox(t);
+  const toRow = (line: string, shown = "visible"): string =>
+    `<table:table-row table:visibility="${shown}">${line
+      .split(";")
+      .map((cell) => `<table:table-cell><text:p>${cell.replace("&", "&amp;")}</text:p></table:table-cell>`)
+      .join("")}</table:table-row>`;
+  for (const [kind, { route, lines }] of Object.entries(listKinds)) {
+    const [head, row] = lines;
+    const { text } = await send(
+      route,
+      toOpenDocument({ List: toRow(head) + toRow(row, "filter") + toRow(row) }),
+    );
+    assert.match(text, /(2,"why":"|Row 2 · )This row is hidden/, kind);
+    assert.doesNotMatch(text, /already on row/, kind);
+  }
+});
+
+test("in XLSX, a hidden row and a formula without its result are neither booked nor taken for gone", async (t) => {
+  const { send } = await startListBox(t);
+  const parts = unzipSync(await toWorkbook(["login;amount", "ann;2", "zoe;3"]));
+  const path = "xl/worksheets/sheet1.xml";
+  const hide = async (row: number) => {
+    const sheet = strFromU8(parts[path] ?? assert.fail()).replace(`<row r="${row}"`, '$& hidden="1"');
+    const file = Buffer.from(zipSync({ ...parts, [path]: strToU8(sheet) }));
+    return (await send("imports?creditAs=taken&name=March", file)).json;
+  };
+  const first = await hide(3);
+  assert.deepEqual([first.added, first.credit.booked, first.credit.refused], [0, 20_000, 30_000]);
+  const second = await hide(2);
+  assert.deepEqual([second.added, second.credit.booked, second.corrected], [1, 30_000, undefined]);
+  const unsolved = strFromU8(parts[path] ?? assert.fail()).replace(
+    /<c r="B2".*?<\/c>/,
+    '<c r="B2"><f>1+1</f><v/></c>',
+  );
+  const file = Buffer.from(zipSync({ ...parts, [path]: strToU8(unsolved) }));
+  assert.equal((await send("imports?creditAs=taken&name=March", file)).json.credit.booked, 0);
+});
+
+test("plain headings are understood, and an empty cell is not quoted", async (t) => {
+  const { send } = await startListBox(t);
+  for (const head of ["black", "A4 black", "Black A4", "Price per page (black)", "Noir", "Prix A4 N&B (€)"]) {
+    const { json } = await send("prices/preview", `Price list;${head};Colour A3\nHall;0.05;0.40`);
+    assert.partialDeepStrictEqual(
+      json.columns,
+      [{ field: "name" }, { field: "mono" }, { field: "a3Color" }],
+      head,
+    );
+  }
+  for (const head of ["amount", "Amount paid", "Montant (€)", "Somme"])
+    assert.equal((await send("imports/preview", `login;${head}\nann;2`)).json.credit.booked, 20_000, head);
+  const { json } = await send("prices/preview", "name;sepia\nHall;0.05");
+  assert.deepEqual([json.ignored, json.refused[0].why.slice(0, 24)], [["sepia"], "No price for A4 in black"]);
+  const statement = await send("payment-contracts/cards/statement", `Reference;Amount\nQN${"1".repeat(26)};`);
+  assert.match(statement.json.refused[0].why, /^A cell is empty/);
 });
 
 test("doubled columns, repeated headers, split counters and rows without a key are named", async (t) => {

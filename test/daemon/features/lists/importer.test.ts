@@ -164,7 +164,7 @@ test("importing users twice credits them once, and undo takes the credit back ex
   const export1 = "Nom;Nom affich\u00e9;Cr\u00e9dit\nann;Ann;12,50 EUR\nbob;Bob;1 000,00\neve;Eve;0,00\n";
   const one = importer();
   const gespage = { from: "gespage", reason: "Gespage" };
-  const preview = await one.preview(list(export1), gespage);
+  const preview = await one.plan(list(export1), gespage);
   assert.ok("plan" in preview, JSON.stringify(preview));
   const sums = { listed: 10_125_000, refused: 0, unreadable: 0, after: 10_125_000 };
   assert.deepEqual(preview.credit?.sums, { ...sums, booked: 10_125_000, already: 0, before: 0 });
@@ -200,7 +200,7 @@ test("importing users twice credits them once, and undo takes the credit back ex
 
 test("PaperCut's user export has no headers and is read by column order", async (t) => {
   const { importer } = await setUp(t);
-  const preview = await importer().preview(
+  const preview = await importer().plan(
     list("bob\t4.50\tY\tBob Lee\tbob@school.example\t3eA\neve\t-1.00\tN\tEve\t\t\n"),
     choices,
   );
@@ -284,7 +284,7 @@ test("a user import sets initial PINs in the background, and undoing it removes 
   assert.deepEqual([done.pins, done.refused.map(({ why }) => why)], [2, ["bad-pin"]]);
   await arrived();
   assert.deepEqual([pinOf("ann"), pinOf("bob")], ["hash 0420", "hash 4711"]);
-  const again = await one.preview(list(list_.replace("0420", "9999")), { from: "list" });
+  const again = await one.plan(list(list_.replace("0420", "9999")), { from: "list" });
   assert.ok("plan" in again && again.plan.changed.length === 0, "whoever has a PIN keeps it");
   assert.deepEqual(await one.undo(done.id, by), { undone: 2, kept: 0 });
   assert.equal(pinOf("ann"), undefined);

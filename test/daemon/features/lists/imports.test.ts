@@ -85,7 +85,6 @@ test("two concurrent imports of one list add each user once and report the confl
     [1, 2].map(async () => (await requestApi(it.web, "POST", "/api/v1/imports", file)).json),
   );
   assert.equal(one.added + two.added, 2);
-  for (const { why } of [...one.refused, ...two.refused])
-    assert.match(why, /^(bob|eve) was just changed by someone else\.$/);
+  for (const { why } of [...one.refused, ...two.refused]) assert.match(why, /^(bob|eve) · .*(taken|already)/);
   assert.equal((await requestApi(it.web, "GET", "/api/v1/users")).json.total, 2);
 });

@@ -163,7 +163,7 @@ test("if a price in an imported file is unreadable, the import never takes one f
   assert.deepEqual(reasons(refused), [
     "2 no-price",
     "3 no-price",
-    "4 no-price",
+    "4 no-mono",
     "6 no-price",
     "7 bad-vat",
     "8 total",

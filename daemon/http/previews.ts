@@ -1,0 +1,17 @@
+// What the previews of lists share. A preview carries out the act itself, as a rehearsal.
+import type { Core } from "../core.ts";
+import { isOverLimit } from "../domain/access/approval.ts";
+import type { ActSize } from "./approvals/request-size.ts";
+
+/** Who carries out an import, and whether it is only rehearsed. */
+export type Importing = Pick<Core, "accounting" | "scope"> & { readonly isRehearsal?: true };
+
+/** Returns a context whose commands change nothing. */
+export const rehearse = <C extends Core>(core: C): C & Importing => ({
+  ...core,
+  accounting: core.accounting.rehearse(),
+  isRehearsal: true,
+});
+
+export const markIfHeld = ({ accounting }: Core, size: ActSize): { needsApproval?: true } =>
+  isOverLimit(accounting.query({ name: "approval-rule" }), size) ? { needsApproval: true } : {};
