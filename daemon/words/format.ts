@@ -15,6 +15,12 @@ export function formatMoney(language: Language, amount: Money, currency: string)
   return moneyFormat(language, currency).format(showMoney(amount) as `${number}`);
 }
 
+/** Rounds to the currency's smallest coin, as a receipt shows its VAT. */
+export function roundToCoin(amount: number, currency: string): Money {
+  const coin = 10 ** (4 - (moneyFormat("en", currency).resolvedOptions().minimumFractionDigits ?? 2));
+  return money(Math.sign(amount) * Math.round(Math.abs(amount) / coin) * coin || 0);
+}
+
 /** Formats what pages cost the person who prints them. Empty where the place charges nothing. */
 export const formatPrice = (language: Language, amount: number, currency: string): string =>
   placeCharges() ? formatMoney(language, money(amount), currency) : "";

@@ -90,7 +90,7 @@ async function downloadFec({
   ]);
   await picture("accounting-export");
   await page.keyboard.press("Escape");
-  assert.match(file.suggestedFilename(), /^123456789FEC\d{8}\.txt$/);
+  assert.match(file.suggestedFilename(), /^123456789FEC\d{8}_\d{4}-\d\d\.txt$/);
   return readDownloadText(file);
 }
 

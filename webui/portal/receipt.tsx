@@ -3,7 +3,7 @@ import { Button, Card, Group, Skeleton, Stack, Table, Text, Title } from "@manti
 import { IconArrowLeft, IconPrinter } from "@tabler/icons-react";
 import { Link } from "wouter";
 import type { ReceiptView } from "../../daemon/features/credit/routes/receipts.ts";
-import { formatPercent } from "../../daemon/words/format.ts";
+import { formatPercent, roundToCoin } from "../../daemon/words/format.ts";
 import { PriceLines } from "../shared/price-lines.tsx";
 import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
@@ -39,7 +39,7 @@ export function ReceiptPage({ of }: { readonly of: string }) {
 }
 
 function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
-  const { say, money, date, language, printerName } = useWords();
+  const { say, money, date, language, currency, printerName } = useWords();
   const {
     number,
     till,
@@ -69,11 +69,12 @@ function ReceiptSheet({ receipt }: { readonly receipt: ReceiptView }) {
     [say("portal.receipt.what"), description.filter((part) => part !== undefined).join(" · ")],
     ...(kind === "top-up" && byName ? [[say("portal.receipt.by"), byName] as [string, string]] : []),
   ];
+  const tax = roundToCoin(vat?.amount ?? 0, currency);
   const sums: [string, number][] = [
     ...(vat
       ? ([
-          [say("portal.receipt.net"), vat.net],
-          [say("portal.receipt.vat", { percent: formatPercent(language, vat.permille) }), vat.amount],
+          [say("portal.receipt.net"), vat.net + vat.amount - tax],
+          [say("portal.receipt.vat", { percent: formatPercent(language, vat.permille) }), tax],
         ] as [string, number][])
       : []),
     [say("portal.receipt.total"), total],

@@ -2,7 +2,7 @@
 import { VisitFrame } from "./visit-frame.tsx";
 import { Button, Group, Text, Title } from "@mantine/core";
 import { useState } from "react";
-import { formatPercent } from "../../daemon/words/format.ts";
+import { formatPercent, roundToCoin } from "../../daemon/words/format.ts";
 import { useAction } from "../shared/actions.ts";
 import { callApi, Problem } from "../shared/api.ts";
 import { Form, SubmitButton, TextField } from "../shared/form.tsx";
@@ -30,7 +30,7 @@ export function VisitReceiptPage() {
 }
 
 function Receipt({ receipt }: { readonly receipt: ReceiptView }) {
-  const { say, money, date, language } = useWords();
+  const { say, money, date, language, currency } = useWords();
   const { number, at, issuer, pages, total, vat, returned, voucher, visit } = receipt;
   const rows = [
     ...(visit ? [{ label: say("visit.receipt.credit"), amount: visit.paid }] : []),
@@ -39,7 +39,7 @@ function Receipt({ receipt }: { readonly receipt: ReceiptView }) {
       : [{ label: say(visit ? "portal.pages" : "photocopy.pages", { n: pages }), amount: total }]),
     ...vat.map(({ permille, amount }) => ({
       label: say("photocopy.vat", { percent: formatPercent(language, permille) }),
-      amount,
+      amount: roundToCoin(amount, currency),
     })),
     ...(returned > 0 ? [{ label: say("photocopy.returned"), amount: returned }] : []),
     ...(visit?.refunded ? [{ label: say("visit.receipt.refunded"), amount: visit.refunded }] : []),

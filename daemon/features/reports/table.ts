@@ -185,7 +185,9 @@ export function* buildJobReportTable(parts: JobTableParts): LongWork<ReportTable
       ...(yield* mapInSteps(lines.slice(0, maxLines), (line) =>
         row(
           line.key,
-          line.key === "" ? say(language, "report.none") : nameOf(line.key),
+          line.key === ""
+            ? say(language, by === "printer" ? "report.no-printer" : "report.none")
+            : nameOf(line.key),
           line,
           earlier.get(line.key),
         ),

@@ -9,7 +9,7 @@ import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domai
 import { payForms, type TillReceipt } from "../../domain/money/till.ts";
 import type { User } from "../../domain/people/user.ts";
 import { nameAuthor } from "../../http/person-names.ts";
-import { formatDate, formatMoney } from "../../words/format.ts";
+import { formatDate, formatMoney, roundToCoin } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
 import { chooseLanguage } from "../../words/offered-languages.ts";
 import type { HandedReceiptView, TillReceiptView } from "./routes.ts";
@@ -105,11 +105,12 @@ async function mailReceipt(
     }),
     `${formatDate(language, at, zone)} · ${till} · ${by}`,
     `${user.name} · ${say(language, `till.form.${receipt.form}`)} · ${formatAmount(amount)}`,
-    ...[receipt.vat ?? [], receipt.moreVat ?? []]
-      .flat()
-      .map((vat) =>
-        say(language, "till.receipt.vat", { percent: vat.permille / 10, amount: formatAmount(vat.amount) }),
-      ),
+    ...[receipt.vat ?? [], receipt.moreVat ?? []].flat().map((vat) =>
+      say(language, "till.receipt.vat", {
+        percent: vat.permille / 10,
+        amount: formatAmount(roundToCoin(vat.amount, currency)),
+      }),
+    ),
     say(language, "till.receipt.balance", { amount: formatAmount(balance) }),
   ];
   const subject = say(language, "till.receipt.mail", { number: receipt.receipt, till });

@@ -217,6 +217,12 @@ test("a print by a member of two groups is listed under both in the group report
   assert.equal(byGroup.total.values[3], 15);
 });
 
+test("an order that was marked as printed stands under other machines in the printers' report", () => {
+  const total = { ...noSums, jobs: 1, charged: 30_000 };
+  const result = { lines: [{ ...total, key: "" }], total, unknown: noSums, upTo: 9 };
+  assert.equal(tableFrom(ledgerOf(), "printers", { result }).rows[0]?.name, "Autres machines");
+});
+
 test("each report figure can be drilled down to its jobs", () => {
   const saved = { amount: money(900), sides: 1, sheets: 0 };
   const books = ledgerOf(

@@ -12,6 +12,7 @@ import {
   formatTime,
   formatWhen,
   readAmount,
+  roundToCoin,
 } from "../../../daemon/words/format.ts";
 import { formatRecent } from "../../../daemon/words/recent.ts";
 import { fc } from "../../runner/properties.ts";
@@ -116,4 +117,9 @@ test("a past time is shown by its age as now, minutes ago, today, yesterday, a w
   assert.deepEqual(ago(8 * 24 * 60), ["14 déc., 15:30", "14 Dec, 15:30"]);
   assert.match(ago(400 * 24 * 60)[0] ?? "", /2025/);
   assert.match(ago(-5)[0] ?? "", /2026/);
+});
+
+test("a receipt shows its VAT in the currency's smallest coin, and a refund's is the opposite", () => {
+  const inEuros = [833, -833, 50, -50, -49].map((vat) => roundToCoin(vat, "EUR"));
+  assert.deepEqual([...inEuros, roundToCoin(90_909, "JPY")], [800, -800, 100, -100, 0, 90_000]);
 });

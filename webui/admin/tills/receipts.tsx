@@ -4,7 +4,7 @@ import { ActionIcon, Alert, Button, Group, Stack, Text, Title, Tooltip } from "@
 import { IconArrowBackUp, IconMail, IconPrinter, IconReceipt } from "@tabler/icons-react";
 import { useState } from "react";
 import type { HandedReceiptView, TillReceiptView, TillView } from "../../../daemon/features/tills/routes.ts";
-import { formatPercent, formatTime } from "../../../daemon/words/format.ts";
+import { formatPercent, formatTime, roundToCoin } from "../../../daemon/words/format.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { useFields } from "../../shared/fields.ts";
 import { Form, SubmitButton, TextField } from "../../shared/form.tsx";
@@ -170,7 +170,7 @@ function ReceiptRow({
 }
 
 function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) {
-  const { say, money, date, language } = useWords();
+  const { say, money, date, language, currency } = useWords();
   const {
     receipt: number,
     duplicate,
@@ -186,7 +186,10 @@ function PrintableReceipt({ receipt }: { readonly receipt: HandedReceiptView }) 
     vat,
     moreVat = [],
   } = receipt;
-  const rates = vat ? [vat, ...moreVat] : [];
+  const rates = (vat ? [vat, ...moreVat] : []).map((each) => ({
+    ...each,
+    amount: roundToCoin(each.amount, currency),
+  }));
   return (
     <Stack>
       <article className={slip["slip"]}>

@@ -1,4 +1,4 @@
-// Commands `debt`: list, settle or write off the debts of guests and of people who left.
+// Commands `debt`: list, settle or write off debts.
 import {
   amount,
   type Arguments,
@@ -19,7 +19,7 @@ const options = {
 
 export const debtCommands = noun("debt", [
   command("list", {
-    options: { all: flag("debts.all").default(false) },
+    options: { all: flag("debts.all").default(true) },
     route: "GET /api/v1/debts",
     show: ({ say, money, table }, { people, count, total }) =>
       count === 0

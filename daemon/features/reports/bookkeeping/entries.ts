@@ -66,7 +66,10 @@ export async function exportEntries(
   const unfit = choice.as === "fec" && lines.find(({ account }) => !isFecAccount(account));
   if (unfit) return refuse("not-a-fec-account", { name: unfit.account });
   const last = withChosenAccounts(year.last);
-  const format = choice.as === "fec" ? fecFormat(last) : csvFormat(last, months[0]?.month ?? month);
+  const format =
+    choice.as === "fec"
+      ? fecFormat(last, choice.span === "year")
+      : csvFormat(last, months[0]?.month ?? month);
   return {
     name: format.name,
     type: format.type,

@@ -97,8 +97,9 @@ const fecFields: Readonly<Record<string, (line: FileLine) => string>> = {
 const toFecRecord = (fields: readonly string[]): Uint8Array =>
   Buffer.from(`${fields.map(toFecText).join("\t")}\r\n`);
 
-export const fecFormat = ({ month, settings }: JournalMonth): EntryFormat => ({
-  name: `${settings.siren}FEC${toFecDate(lastDayOfMonth(month))}.txt`,
+/** Section IX prescribes the name of the year's file. That of one month must not pass for it. */
+export const fecFormat = ({ month, settings }: JournalMonth, isYear: boolean): EntryFormat => ({
+  name: `${settings.siren}FEC${toFecDate(lastDayOfMonth(month))}${isYear ? "" : `_${month}`}.txt`,
   type: "text/plain; charset=utf-8",
   header: toFecRecord(Object.keys(fecFields)),
   write: (line) => toFecRecord(Object.values(fecFields).map((read) => read(line))),

@@ -104,6 +104,7 @@ export const reports = {
   "curve.before": "Last year",
   "curve.so-far": "{name}, so far",
   "report.none": "None",
+  "report.no-printer": "Other machines",
   "report.unknown": "Not known",
   "report.late": "Earlier, received late",
   "report.missing": "{name} has been offline since {since}: some prints may be missing.",

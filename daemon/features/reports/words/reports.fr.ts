@@ -107,6 +107,7 @@ export const reports: Translation<typeof english> = {
   "curve.before": "L'an dernier",
   "curve.so-far": "{name}, à ce jour",
   "report.none": "Aucun",
+  "report.no-printer": "Autres machines",
   "report.unknown": "Non connu",
   "report.late": "Avant, reçu en retard",
   "report.missing": "{name} est hors ligne depuis {since} : des impressions peuvent manquer.",

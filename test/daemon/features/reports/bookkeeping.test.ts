@@ -48,6 +48,10 @@ test("the CSV and FEC files of a closed month keep their bytes, and typed text s
     `OD~Impressions~2~20200229~606490~Coûts répartis~~~2020-02-KQZ~20200229~${label}~0,00~1234,57~~~20200301~~`,
     "",
   ]);
+  const nameOf = async (span: string) =>
+    `${(await ask(it.socket, `GET /closed-months/2020-02/entries/file?as=fec&span=${span}`)).headers["content-disposition"]}`;
+  assert.match(await nameOf("year"), /FEC20200229\.txt/);
+  assert.match(await nameOf("month"), /FEC20200229_2020-02\.txt/);
   assert.match((await run("totals", "2020-02")).stdout, /Credit still owed: €5\.00/);
 
   await run("accounts", "--account", "budget-use=Expenses:Print", "--file-language", "en");
