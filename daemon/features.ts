@@ -356,7 +356,7 @@ export const joinHandlers = (services: Services): Handlers<Contract> => ({
   ...withService(directories.handlers, services.directories),
   ...withService(tills.handlers, services.terminals),
   ...withService(payments.handlers, services.payments),
-  ...printRoom.handlers,
+  ...withService(printRoom.handlers, services.jobs),
   ...withService(copiers.handlers, services.copiers),
   ...meters.handlers,
   ...withService(terminals.handlers, services.terminals),

@@ -15,6 +15,9 @@ export interface ActRequest {
   readonly language: Language;
 }
 
+/** The key of a request that is only rehearsed. */
+export const previewId = "preview" as CommandId;
+
 /**
  * How many commands of a bulk action run concurrently, so that they share one commit to the store. A larger
  * batch would keep other requests waiting.

@@ -70,16 +70,24 @@ export class Rehearsal {
 
   /**
    * Explains the release of a job at each of the printers. Later jobs are explained as if this one had printed at
-   * the first printer that allows it.
+   * the first printer that allows it. With `isPaid`, that also holds for a job that lacks only credit.
    */
-  explain(job: Job, ticket: Ticket, printers: readonly PrinterName[]): Explanation[] {
+  explain(job: Job, ticket: Ticket, printers: readonly PrinterName[], isPaid = false): Explanation[] {
     const user = this.#ownerOf({ job });
     const credit = user ? this.#findCredit(user) : {};
     let allowed: View | undefined;
+    let paid: View | undefined;
     const explainAt = (printer: PrinterName): Explanation => {
       const release = { job, printer, ticket };
       const view = this.#openView();
-      const found = this.#decide(view, release);
+      let found = this.#decide(view, release);
+      const missing = isPaid && user?.limited && missingCreditOf(found.refusal);
+      if (missing) {
+        const richer = this.#openWithCredit(user, missing);
+        const after = this.#decide(richer, release);
+        if (!after.refusal) paid ??= richer;
+        else if (!missingCreditOf(after.refusal)) found = after;
+      }
       const { priced, question, refusal } = found;
       if (!refusal) allowed ??= view;
       const isCounted =
@@ -105,7 +113,7 @@ export class Rehearsal {
       decided.set(printer, explanation);
       return explanation;
     });
-    for (const [key, value] of allowed?.writes ?? []) this.#held.set(key, value);
+    for (const [key, value] of (allowed ?? paid)?.writes ?? []) this.#held.set(key, value);
     return explanations;
   }
 
@@ -166,6 +174,14 @@ export class Rehearsal {
     );
   }
 
+  #openWithCredit(user: User | undefined, added: number): View {
+    const view = this.#openView();
+    const account = user && view.get(keys.account(userAccount(user.id)));
+    if (account && added > 0)
+      view.put(keys.account(account.id), { ...account, balance: money(account.balance + added) });
+    return view;
+  }
+
   #read(key: string): unknown {
     const record = this.#state.get(key as Key);
     return record && key.startsWith("/q/account/") ? toUsableAccount(this.#state, record as Account) : record;
@@ -206,13 +222,7 @@ export class Rehearsal {
   /** Returns the change as a way out, if the release is allowed after it. */
   #tryChange(release: PlannedRelease, change: ReleaseChange): WayOut | undefined {
     const user = this.#ownerOf(release);
-    const open = (): View => {
-      const view = this.#openView();
-      const account = user && view.get(keys.account(userAccount(user.id)));
-      if (account && change.way === "add-credit")
-        view.put(keys.account(account.id), { ...account, balance: money(account.balance + change.missing) });
-      return view;
-    };
+    const open = (): View => this.#openWithCredit(user, change.way === "add-credit" ? change.missing : 0);
     const job = "purse" in change ? { ...release.job, purse: change.purse } : release.job;
     const found = this.#decide(open(), {
       ...release,

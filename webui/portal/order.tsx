@@ -66,8 +66,9 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
     body: { job: job.id, copies: Number(copies), ...filledFields },
   });
   const refusal = useOrderRefusal(job, Number(copies));
+  const mayAsk = refusal?.code === "rule-approval-needed";
   return (
-    <Form action={placeOrder} isReady={Number(copies) >= 1 && refusal === undefined} gap="xs">
+    <Form action={placeOrder} isReady={Number(copies) >= 1 && (!refusal || mayAsk)} gap="xs">
       <Group grow align="flex-end">
         <NumberInput
           label={say("portal.copies")}
@@ -99,9 +100,9 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
         maxLength={maxLengthOf("POST /api/v1/me/orders", "note")}
         autosize
       />
-      {refusal ? <ErrorAlert>{refusal}</ErrorAlert> : <ProblemNotice error={placeOrder.error} />}
+      {refusal ? <ErrorAlert>{refusal.sentence}</ErrorAlert> : <ProblemNotice error={placeOrder.error} />}
       <Group>
-        <SubmitButton>{say("order.place")}</SubmitButton>
+        <SubmitButton>{say(mayAsk ? "print-approval.ask" : "order.place")}</SubmitButton>
         <Button variant="subtle" onClick={cancel}>
           {say("page.close")}
         </Button>
@@ -111,13 +112,13 @@ function OrderForm({ job, papers, bindings, cancel }: OrderFormProps) {
 }
 
 /** Asks why an order of so many copies would be refused. */
-function useOrderRefusal({ id, color }: MyJobView, copies: number): string | undefined {
+function useOrderRefusal({ id, color }: MyJobView, copies: number) {
   const { data } = useApi("GET /api/v1/me/order-trial", {
     query: { job: id, copies },
     dependsOn: color,
     enabled: copies >= 1,
   });
-  return data?.refusal?.sentence;
+  return data?.refusal;
 }
 
 /** Shows a job's print room order in place of its print button. */
@@ -136,11 +137,11 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
     job.purses && (chosen ?? job.purse ?? (job.price === undefined ? job.purses[0]?.purse : "credit"));
   const paying = job.purses?.find((each) => each.purse === (order.purse ?? "credit"));
   // Offered pages lower only what the person pays.
-  const offer = state !== "quoted" || (purse ?? "credit") === "credit" ? order.offer : undefined;
+  const offer = purse === undefined ? order.offer : purse === "credit" ? order.offerOnCredit : undefined;
   const due = { price: (price ?? 0) - (offer?.use.amount ?? 0), offer };
   const refusal = order.refusals?.find((each) => each.purse === (purse ?? "credit"));
   const places = job.places.filter((place) => place.price !== undefined);
-  // Send the payer that is shown, so that no other can pay. The offer is known only for the preset payer.
+  // Send the payer that is shown, so that no other can pay.
   const { mutate, error, isPending } = useApiAction(
     "PUT /api/v1/me/orders/{order}",
     (accepted: { readonly price?: number; readonly shown?: number }) => ({
@@ -174,7 +175,7 @@ function OrderStatus({ order, job }: { readonly order: MyOrderView; readonly job
           disabled={refusal !== undefined}
           className="figures"
           loading={isPending}
-          onClick={() => mutate({ price, ...(chosen === undefined ? { shown: due.price } : {}) })}
+          onClick={() => mutate({ price, shown: due.price })}
         >
           {isWhollyOffered(due)
             ? say("offer.accept")

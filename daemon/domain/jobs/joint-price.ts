@@ -23,18 +23,19 @@ export const isPayable = ({ refusal, credit }: PricedJob): boolean =>
 export const sumPrices = (jobs: readonly PricedJob[]): Money =>
   money(sumBy(jobs, ({ quote }) => quote.total));
 
+/** The jobs must have been explained with `isPaid`, so that each lacks only its own part. */
 export function sumPrintable(jobs: readonly PricedJob[]) {
-  // The first job that lacks credit uses up all there is, so the later ones lack their whole price.
-  const first = jobs.findIndex(({ refusal }) => refusal);
-  const later = sumPrices(jobs.slice(first + 1).filter(({ quote }) => !quote.purse));
-  const short = missingCreditOf(jobs[first]?.refusal);
-  const covered = jobs.flatMap(({ job, refusal }) => (refusal ? [] : job.id));
+  const missing = sumBy(jobs, ({ refusal }) => missingCreditOf(refusal) ?? 0);
   const offer = jobs.reduce<Offer | undefined>((sum, { quote }) => joinOffers(sum, quote.offered), undefined);
-  return {
-    total: sumPrices(jobs),
-    ...defined({ offer }),
-    ...(short === undefined ? {} : { missing: short + later, covered }),
-  };
+  return { total: sumPrices(jobs), ...defined({ offer, missing: missing || undefined }) };
+}
+
+/** Lists the jobs that print without more credit, as far as they then cost what is `shown` for them. */
+export function listCovered(unpaid: readonly PricedJob[], shown: readonly PricedJob[]): Job["id"][] {
+  const prices = new Map(shown.map(({ job, quote }) => [job.id, quote.total]));
+  const allowed = unpaid.filter(({ refusal }) => !refusal);
+  const end = allowed.findIndex(({ job, quote }) => prices.get(job.id) !== quote.total);
+  return allowed.slice(0, end < 0 ? undefined : end).map(({ job }) => job.id);
 }
 
 /** Pairs each job with the first of its explanations. Leaves out the jobs that have no price. */

@@ -48,10 +48,12 @@ export function refundableOf({ charge, ending }: ChargeRows): Refundable | undef
   return { user, paid, pages, colorPages, offered: { pages: offeredPages, colorPages: offered.color } };
 }
 
+type ChargeSize = Omit<Refundable, "user">;
+
 const noPages: RefundedPages = { pages: 0, colorPages: 0 };
 
 /** Returns the pages of a job that were not offered. */
-const paidPagesOf = (whole: Refundable): RefundedPages => withoutPages(whole, whole.offered ?? noPages);
+const paidPagesOf = (whole: ChargeSize): RefundedPages => withoutPages(whole, whole.offered ?? noPages);
 
 const withoutPages = (all: RefundedPages, part: RefundedPages): RefundedPages => ({
   pages: all.pages - part.pages,
@@ -87,7 +89,7 @@ export interface RefundedPages {
  * was partly offered, the paid pages are refunded first.
  */
 export function refundedPages(
-  whole: Refundable,
+  whole: ChargeSize,
   request: { readonly amount: number } & Partial<RefundedPages>,
 ): RefundedPages {
   const { offered = noPages } = whole;
@@ -108,7 +110,12 @@ export function refundedPages(
  * Prices some pages as their share of what was paid. If `colorPages` is given, colour and black pages are
  * weighted by the charge's price lines. Offered pages are worth no money.
  */
-export function priceOfPages(rows: ChargeRows, whole: Refundable, pages: number, colorPages?: number): Money {
+export function priceOfPages(
+  rows: { readonly charge?: Pick<MoneyRow, "lines"> },
+  whole: ChargeSize,
+  pages: number,
+  colorPages?: number,
+): Money {
   const { paid } = whole;
   const monoPages = whole.pages - whole.colorPages;
   const cost = (color: boolean): bigint =>

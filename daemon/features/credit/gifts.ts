@@ -5,6 +5,7 @@ import { money } from "../../domain/money/money.ts";
 import { badInput, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { type ActSize, creditSize } from "../../http/approvals/request-size.ts";
 import { type ActRequest, applyToEach } from "../../http/bulk-actions.ts";
+import { rehearse } from "../../http/previews.ts";
 import type { BulkResultView } from "../../http/schemas/bulk-actions.ts";
 import { finishInTurns } from "../../runtime/event-loop.ts";
 import { bookCredit, chooseGiftTerms, expiryOf } from "./credit-booking.ts";
@@ -22,31 +23,31 @@ const countRecipients = ({ accounting }: Core, { to }: Gift): number =>
 export const measureGift = (core: Core, gift: Gift): ActSize =>
   creditSize(gift.amount, countRecipients(core, gift));
 
-/** Says what a gift will cost if all of it is spent. Refuses a gift that reaches nobody. */
-export function priceGift(core: Core, gift: Gift): GiftCost | Refusal {
-  const terms = chooseGiftTerms(core, gift.until);
-  if (isRefusal(terms)) return terms;
-  if (gift.amount <= 0) return badInput("amount", "positive");
-  const people = countRecipients(core, gift);
-  if (people === 0) return badInput("to", "no-members");
-  return { people, total: gift.amount * people, until: terms.until };
+/** Says what a gift will cost if all of it is spent, by rehearsing it. */
+export async function priceGift(core: Core, gift: Gift, request: ActRequest): Promise<GiftCost | Refusal> {
+  const given = await offerGift(rehearse(core), { reason: "preview", ...gift }, request);
+  return isRefusal(given) ? given : { people: given.done.length, total: given.total, until: given.until };
 }
 
 /** Books one grant for each recipient. Their ids derive from the request's, so a repeat gives nothing twice. */
 export async function offerGift(
   core: Core,
-  { shown, reason, ...gift }: GiftOrder,
+  { shown, ...order }: GiftOrder,
   request: ActRequest,
 ): Promise<GiftResult | Refusal> {
-  const cost = priceGift(core, gift);
+  const { amount, reason } = order;
+  const terms = chooseGiftTerms(core, order.until);
+  if (isRefusal(terms)) return terms;
+  if (amount <= 0) return badInput("amount", "positive");
+  const users = await listRecipients(core, order);
+  if (users.length === 0) return badInput("to", "no-members");
+  const cost = shown === undefined ? undefined : await priceGift(core, order, request);
   if (isRefusal(cost)) return cost;
-  const { total, until } = cost;
-  if (shown !== undefined && shown !== total) return badInput("to", "cost-changed", { total });
-  const terms = { origin: "offered", until, zone: core.zone } as const;
-  const result = await bookForRecipients(core, await listRecipients(core, gift), request, (id, user) =>
-    bookCredit(core.accounting, terms, { by: request.by, id, user, amount: gift.amount, reason }),
+  if (cost && shown !== cost.total) return badInput("to", "cost-changed", { total: cost.total });
+  const result = await bookForRecipients(core, users, request, (id, user) =>
+    bookCredit(core.accounting, terms, { by: request.by, id, user, amount, reason }),
   );
-  return { ...result, total: money(gift.amount * result.done.length), until };
+  return { ...result, total: money(amount * result.done.length), until: terms.until };
 }
 
 /** Takes a gift back from those who still have all of it. Their own money is never touched. */

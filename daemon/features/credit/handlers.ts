@@ -14,6 +14,7 @@ import {
   toMistakeView,
 } from "./book-mistakes.ts";
 import { bookForEach, sumBookings } from "./bulk-booking.ts";
+import { previewId } from "../../http/bulk-actions.ts";
 import { searchEntries } from "./entry-search.ts";
 import { measureGift, offerGift, priceGift, takeBackGift } from "./gifts.ts";
 import { measureGrantRaise } from "./grant-approval-size.ts";
@@ -129,7 +130,8 @@ export const handlers: Handlers<typeof routes> = {
 
   // Gifts: the same free credit for several people.
 
-  "POST /api/v1/gifts/preview": (core, { body }) => priceGift(core, body),
+  "POST /api/v1/gifts/preview": (core, { body, by, language }) =>
+    priceGift(core, body, { by, id: previewId, language }),
 
   "POST /api/v1/gifts": {
     measure: (core, { body }) => measureGift(core, body),

@@ -90,11 +90,12 @@ export function withCurrentPayer(context: Pick<Core, "books">, ending: JobRow): 
 }
 
 function refundablePagesOf(charge: JobCharge): NonNullable<JobMoney["refundablePages"]> {
-  const { pages, colorPages } = charge.whole;
+  const { pages, colorPages, offered } = charge.whole;
   return {
     charge: charge.id,
     pages,
     colorPages,
+    ...defined({ offered }),
     colorPrice: colorPages === 0 ? 0 : priceOfPages(charge, charge.whole, colorPages, colorPages),
   };
 }

@@ -88,11 +88,11 @@ export const handlers: Handlers<typeof routes, DirectoriesContext> = {
     };
   },
 
-  "POST /api/v1/sources/{source}/preview": async (context, { params, query, language }) => {
+  "POST /api/v1/sources/{source}/preview": async (context, { params, query, by, language }) => {
     const source = context.accounting.query({ name: "source", source: params.source });
     if (!source) return notFound("source", params.source);
     if (isSecretElsewhere(context, source)) return refuse("box-observes");
-    const read = await context.sources.preview(source);
+    const read = await context.sources.preview(source, by);
     const view = runPreviewView(read, language);
     return query.groups && !isSourceProblem(read)
       ? { ...view, ...toGroupsView(source, read, language) }

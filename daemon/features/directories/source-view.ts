@@ -159,7 +159,7 @@ export function runPreviewView(
     read: read.read,
     added: some(read.added),
     changed: some(read.changed),
-    left: some(read.left.map(({ name }) => name)),
+    left: some(read.left),
     asks: read.asks,
     refused: describeProblems(language, read.problems),
     ...describeListParts(language, read.unused),

@@ -19,6 +19,7 @@ import type { JobsService } from "./service.ts";
 export { mayReleaseWithoutCode } from "./api-release-checks.ts";
 export { handlers } from "./handlers.ts";
 export { boxLabelOf, findLiveJob, unknownJob } from "./job-refs.ts";
+export { printersForJob } from "./job-printers.ts";
 export { isToBeDeleted } from "./job-stop.ts";
 export { buildJobView } from "./job-view.ts";
 export type { JobsService } from "./service.ts";

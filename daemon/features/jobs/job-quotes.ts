@@ -3,7 +3,13 @@ import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
 import type { PrinterName, UserId } from "../../domain/ids.ts";
 import { isHeld, type Job } from "../../domain/jobs/job.ts";
-import { isPayable, listPricedJobs, sumPrices, sumPrintable } from "../../domain/jobs/joint-price.ts";
+import {
+  isPayable,
+  listCovered,
+  listPricedJobs,
+  sumPrices,
+  sumPrintable,
+} from "../../domain/jobs/joint-price.ts";
 import { computeMissingCredit } from "../../domain/jobs/release-step.ts";
 import { toEffectField } from "../../domain/limits/rule-effect.ts";
 import type { Language } from "../../words/index.ts";
@@ -53,11 +59,9 @@ type PrinterQuote = ReturnType<typeof quoteAtPrinter> extends LongWork<infer Res
  */
 function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName, language: Language) {
   const asked = jobs.map(({ id }) => ({ job: id, printers: [printer] }));
-  const explanations = yield* core.accounting.query({
-    name: "explain-many-releases",
-    jobs: asked,
-    depth: "verdict",
-  });
+  const explain = (isPaid: boolean) =>
+    core.accounting.query({ name: "explain-many-releases", jobs: asked, depth: "verdict", isPaid });
+  const explanations = yield* explain(true);
   const priced = listPricedJobs(jobs, explanations);
   const refused = priced.flatMap((each) =>
     each.refusal && !isPayable(each)
@@ -65,6 +69,11 @@ function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName,
       : [],
   );
   const quotes = priced.map(({ quote }) => quote);
+  const payable = priced.filter(isPayable);
+  const sums = sumPrintable(payable);
+  const covered = sums.missing
+    ? listCovered(listPricedJobs(jobs, yield* explain(false)), payable)
+    : undefined;
   return {
     total: sumPrices(priced),
     ...defined({
@@ -82,6 +91,6 @@ function* quoteAtPrinter(core: Core, jobs: readonly Job[], printer: PrinterName,
       ...(jobs.length === 1 ? { lines: [...quote.lines] } : {}),
     })),
     ...(refused.length > 0 ? { refused } : {}),
-    printable: sumPrintable(priced.filter(isPayable)),
+    printable: { ...sums, ...defined({ covered }) },
   };
 }

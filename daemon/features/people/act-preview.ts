@@ -1,22 +1,22 @@
-// Says what an action on many people would change for each of them, without changing anything.
+// Says what an action on many people would change for each of them, by rehearsing it.
 import type { Core } from "../../core.ts";
 import { includesGroup, subtractGroups } from "../../domain/people/group-nesting.ts";
 import type { UserId } from "../../domain/ids.ts";
 import { money } from "../../domain/money/money.ts";
 import { isActivityUnasked, type UnitKind } from "../../domain/people/organisational-unit.ts";
-import { type Refusal, refuse } from "../../domain/refusal.ts";
-import { checkFieldsNotSynced } from "../../domain/people/synced-fields.ts";
 import type { User } from "../../domain/people/user.ts";
-import { noSuchUser } from "../../http/find-user.ts";
+import { type ActRequest, previewId } from "../../http/bulk-actions.ts";
+import { rehearse } from "../../http/previews.ts";
 import { formatMoney } from "../../words/format.ts";
 import { type Language, say } from "../../words/index.ts";
-import { refusalSentence } from "../../words/refusal-sentence.ts";
-import { checkCanLeave, profileChangeOf } from "./bulk-user-actions.ts";
+import { actOnUsers } from "./bulk-user-actions.ts";
 import type { ActPreview, UserAct } from "./routes/user-acts.ts";
 import { inTurns } from "../../runtime/event-loop.ts";
 
 interface Preview {
   readonly core: Core;
+  /** The state after the action. */
+  readonly tried: Core;
   readonly language: Language;
   /** Joins the displayed names of units. */
   readonly titlesOf: (kind: UnitKind, names: readonly string[]) => string;
@@ -26,19 +26,17 @@ export async function previewUserAct(
   core: Core,
   users: readonly UserId[],
   action: UserAct,
-  language: Language,
+  { by, language }: Omit<ActRequest, "id">,
 ): Promise<ActPreview> {
-  const preview = { core, language, titlesOf: createTitleLookup(core) };
-  const result: ActPreview = { changed: [], unchanged: [], failed: [] };
-  for await (const id of inTurns(new Set(users))) {
-    const user = core.accounting.query({ name: "user", id });
-    const name = user?.name ?? id;
-    const refused = user ? findRefusal(core, user, action) : noSuchUser(id);
-    const sentence = user && !refused ? describeAct(preview, user, action) : "";
-    if (refused)
-      result.failed.push({ id, name, sentence: refusalSentence(language, refused, core.currency) });
-    else if (sentence === "") result.unchanged.push({ id, name });
-    else result.changed.push({ id, name, sentence });
+  const tried = rehearse(core);
+  const { done, failed } = await actOnUsers(tried, users, action, { by, id: previewId, language });
+  const preview = { core, tried, language, titlesOf: createTitleLookup(core) };
+  const result: ActPreview = { changed: [], unchanged: [], failed };
+  for await (const id of inTurns(done as UserId[])) {
+    const user = core.accounting.query({ name: "user", id }) as User;
+    const sentence = describeChange(preview, user);
+    if (sentence === "") result.unchanged.push({ id, name: user.name });
+    else result.changed.push({ id, name: user.name, sentence });
   }
   return result;
 }
@@ -55,41 +53,25 @@ function createTitleLookup({ accounting }: Core): Preview["titlesOf"] {
   };
 }
 
-/** Finds the refusals that the person's record shows. The operator's rights are judged when the action runs. */
-function findRefusal(core: Core, user: User, action: UserAct): Refusal | undefined {
-  if (user.closed) return action.act === "close" ? undefined : refuse("account-closed");
-  const change = profileChangeOf(user, action);
-  if (!change) return checkCanLeave(core, user, action);
-  return checkFieldsNotSynced(
-    user,
-    change,
-    (source) => core.accounting.query({ name: "source", source }) !== undefined,
-  );
-}
-
-/** Returns the empty string if nothing would change. */
-function describeAct(preview: Preview, user: User, action: UserAct): string {
-  const { core, language } = preview;
-  if (action.act === "close") return user.closed ? "" : say(language, "acts.preview.closed");
-  if (action.act === "limit")
-    return action.limited === user.limited
-      ? ""
-      : say(language, action.limited ? "acts.preview.limited" : "acts.preview.unlimited");
-  if (action.act === "ask-activity")
-    return action.asks === (user.asksActivity ?? false)
-      ? ""
-      : say(language, action.asks ? "acts.preview.asked" : "acts.preview.unasked");
-  if ("amount" in action) {
-    const balance = core.accounting.query({ name: "user-credit", user: user.id })?.balance ?? 0;
-    const format = (amount: number): string => formatMoney(language, money(amount), core.currency);
-    return say(language, "acts.preview.credit", {
-      before: format(balance),
-      after: format(balance + action.amount),
-    });
-  }
-  const after = { ...user, ...profileChangeOf(user, action) };
+/** Returns the empty string if nothing has changed. */
+function describeChange(preview: Preview, user: User): string {
+  const { core, tried, language } = preview;
+  const after = tried.accounting.query({ name: "user", id: user.id }) ?? user;
+  if (after.closed !== user.closed) return say(language, "acts.preview.closed");
+  if (after.limited !== user.limited)
+    return say(language, after.limited ? "acts.preview.limited" : "acts.preview.unlimited");
+  const formatBalance = ({ accounting, currency }: Core): string =>
+    formatMoney(
+      language,
+      money(accounting.query({ name: "user-credit", user: user.id })?.balance ?? 0),
+      currency,
+    );
+  const credit = { before: formatBalance(core), after: formatBalance(tried) };
+  if (credit.before !== credit.after) return say(language, "acts.preview.credit", credit);
   const units = describeUnits(preview, user, after);
-  return after.activities !== user.activities && isActivityUnasked(after)
+  if (units === "" && !after.asksActivity !== !user.asksActivity)
+    return say(language, after.asksActivity ? "acts.preview.asked" : "acts.preview.unasked");
+  return `${after.activities}` !== `${user.activities}` && isActivityUnasked(after)
     ? `${units} ${say(language, "acts.preview.unasked")}`
     : units;
 }

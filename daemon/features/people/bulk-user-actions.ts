@@ -79,14 +79,14 @@ async function actOnUser(
 }
 
 /** Refuses to take a person out of a group that they are in only through their department or another group. */
-export function checkCanLeave({ accounting }: Core, user: User, action: UserAct): Refusal | undefined {
+function checkCanLeave({ accounting }: Core, user: User, action: UserAct): Refusal | undefined {
   if (action.act !== "leave" || action.kind !== "group") return undefined;
   const inherited = subtractGroups(accounting.query({ name: "groups-of", member: user }), user.groups);
   return includesGroup(inherited, action.unit) ? refuse("group-inherited", { name: action.unit }) : undefined;
 }
 
 /** Returns the fields that an action sets on a user. Undefined if it is about money or closing, or adds nothing. */
-export function profileChangeOf(user: User, action: UserAct): Command<"change-user">["change"] | undefined {
+function profileChangeOf(user: User, action: UserAct): Command<"change-user">["change"] | undefined {
   switch (action.act) {
     case "department":
       return { department: action.department };

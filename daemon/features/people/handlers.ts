@@ -391,8 +391,8 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     amount: (_, { body }) => amountOfUserAct(body.users, body.what),
     handle: (core, { body, ...request }) => actOnUsers(core, body.users as UserId[], body.what, request),
   },
-  "POST /api/v1/users/acts/preview": (core, { body, language }) =>
-    previewUserAct(core, body.users as UserId[], body.what, language),
+  "POST /api/v1/users/acts/preview": (core, { body, ...request }) =>
+    previewUserAct(core, body.users as UserId[], body.what, request),
 
   // Visits, in which somebody prints without an account.
 

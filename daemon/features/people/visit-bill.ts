@@ -101,7 +101,7 @@ function priceJobs({ accounting }: Core, jobs: readonly Job[], printer: PrinterN
   const planned = jobs.map(({ id, ticket }) => ({ job: id, ticket, printers: [printer] }));
   return listPricedJobs(
     jobs,
-    accounting.query({ name: "explain-releases", jobs: planned, depth: "verdict" }),
+    accounting.query({ name: "explain-releases", jobs: planned, depth: "verdict", isPaid: true }),
   );
 }
 

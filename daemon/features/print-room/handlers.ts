@@ -2,15 +2,18 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { OrderId } from "../../domain/ids.ts";
+import type { OrderId, PrinterName } from "../../domain/ids.ts";
 import { noPrintRoom, type PrintRoomOrder } from "../../domain/jobs/print-room-order.ts";
-import { isRefusal, type Refusal } from "../../domain/refusal.ts";
+import { afterRequest, isRefusal, type Refusal } from "../../domain/refusal.ts";
 import type { Handlers } from "../../http/handler.ts";
-import { findOrder, listOrders, placeOrder, tryOrder } from "./orders.ts";
+import { rehearse } from "../../http/previews.ts";
+import { requestApproval } from "../../printing/jobs/approval-request.ts";
+import { findLiveJob } from "../jobs/index.ts";
+import { findOrder, listOrders, type PrintRoomContext, placeOrder } from "./orders.ts";
 import type { MyOrderView, routes } from "./routes.ts";
-import { buildOrderView, listMyOrders, toMyOrderView, toRoomView } from "./views.ts";
+import { buildOrderView, listMyOrders, toMyOrderView, toRefusalView, toRoomView } from "./views.ts";
 
-export const handlers: Handlers<typeof routes> = {
+export const handlers: Handlers<typeof routes, PrintRoomContext> = {
   "GET /api/v1/print-room": ({ accounting }) => toRoomView(accounting.query({ name: "print-room" })),
 
   "PUT /api/v1/print-room": async ({ accounting }, { body: { version, ...room }, by }) => {
@@ -18,8 +21,8 @@ export const handlers: Handlers<typeof routes> = {
     return isRefusal(set) ? set : toRoomView(set);
   },
 
-  "GET /api/v1/orders": (core) => ({
-    orders: listOrders(core).flatMap((order) => buildOrderView(core, order) ?? []),
+  "GET /api/v1/orders": (core, { language }) => ({
+    orders: listOrders(core).flatMap((order) => buildOrderView(core, order, language) ?? []),
   }),
 
   "PUT /api/v1/orders/{order}/quote": (core, { params, body, by }) =>
@@ -40,11 +43,22 @@ export const handlers: Handlers<typeof routes> = {
     };
   },
 
-  "GET /api/v1/me/order-trial": (core, { me, query, language }) => tryOrder(core, me, query, language),
+  "GET /api/v1/me/order-trial": async (core, { me, query, language }) => {
+    const tried = await placeOrder(rehearse(core), me, query, { kind: "user", name: me.login });
+    if (!isRefusal(tried)) return {};
+    return tried.refused === "no-such-thing" ? tried : { refusal: toRefusalView(core, tried, language) };
+  },
 
   "POST /api/v1/me/orders": async (core, { me, body, by }) => {
     const placed = await placeOrder(core, me, body, by);
-    return isRefusal(placed) ? placed : toMyOrderView(placed);
+    if (!isRefusal(placed)) return toMyOrderView(placed);
+    const job = placed.refused === "rule-approval-needed" && findLiveJob(core, body.job);
+    if (!job) return placed;
+    const print = {
+      printer: placed.with?.["printer"] as PrinterName,
+      ticket: { ...job.ticket, copies: body.copies },
+    };
+    return (await requestApproval(core.accounting, { job: job.id, ...print, by })) ?? afterRequest(placed);
   },
 
   "PUT /api/v1/me/orders/{order}": async ({ accounting }, { me, params, body, by }) => {

@@ -3,14 +3,12 @@ import type { Core } from "../../core.ts";
 import type { Actor } from "../../domain/access/actor.ts";
 import type { OrderId } from "../../domain/ids.ts";
 import { isOpenOrder, type PrintRoomOrder } from "../../domain/jobs/print-room-order.ts";
-import { notFound, type Refusal } from "../../domain/refusal.ts";
+import { notFound, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Call } from "../../http/handler.ts";
 import { uuidv7 } from "../../runtime/random.ts";
-import type { Language } from "../../words/index.ts";
-import { findLiveJob, unknownJob } from "../jobs/index.ts";
+import { findLiveJob, type JobsService, unknownJob } from "../jobs/index.ts";
 import type { routes } from "./routes.ts";
-import { toRefusalView } from "./views.ts";
 
 /** Lists the orders, the open ones first. */
 export const listOrders = ({ accounting }: Core): PrintRoomOrder[] =>
@@ -24,28 +22,19 @@ export function findOrder({ accounting }: Core, id: OrderId): PrintRoomOrder | R
 
 type OrderRequest = Call<(typeof routes)["POST /api/v1/me/orders"]>["body"];
 
+export type PrintRoomContext = Core & Pick<JobsService, "locks">;
+
 /** Places an order for one of the user's own jobs. */
 export async function placeOrder(
-  core: Core,
+  context: PrintRoomContext,
   me: User,
-  { job: ref, ...details }: OrderRequest,
+  { job: ref, ...wish }: OrderRequest,
   by: Actor,
 ): Promise<PrintRoomOrder | Refusal> {
-  const job = findLiveJob(core, ref);
+  const { accounting, locks, clock, random } = context;
+  const job = findLiveJob(context, ref);
   if (job?.sender.user !== me.id) return unknownJob(ref);
-  const order = uuidv7(core.clock.now(), core.random) as OrderId;
-  return core.accounting.execute({ name: "place-order", by, user: me.id, order, job: job.id, wish: details });
-}
-
-/** Says why an order of one of the user's own jobs would be refused. Stores nothing. */
-export function tryOrder(
-  core: Core,
-  me: User,
-  { job: ref, copies }: Pick<OrderRequest, "job" | "copies">,
-  language: Language,
-) {
-  const job = findLiveJob(core, ref);
-  if (job?.sender.user !== me.id) return unknownJob(ref);
-  const refusal = core.accounting.query({ name: "try-order", user: me.id, job: job.id, copies });
-  return refusal ? { refusal: toRefusalView(core, refusal, language) } : {};
+  if (locks.of(job)) return refuse("job-password-wait");
+  const order = uuidv7(clock.now(), random) as OrderId;
+  return accounting.execute({ name: "place-order", by, user: me.id, order, job: job.id, wish });
 }

@@ -35,6 +35,8 @@ const myOrderView = z
     price: moneyOut.exactOptional(),
     /** In the owner's list, for a quoted order: what quotas would offer of it. */
     offer: offerView.exactOptional(),
+    /** The same if the owner's credit pays, whoever is preset to. */
+    offerOnCredit: offerView.exactOptional(),
     /** In the owner's list, for a quoted order: the purses with which accepting it would be refused. */
     refusals: z
       .array(
@@ -61,14 +63,16 @@ const orderView = myOrderView
     stopped: z.boolean().exactOptional(),
     login: z.string(),
     name: z.string(),
-    /** The list price at the cheapest printer; absent if the document cannot be priced. */
+    /** The list price at the first of `printers`; absent if the document cannot be priced. */
     estimate: moneyOut.exactOptional(),
     /** True if the box cannot draw the pages, so that their colour is estimated. */
     colorEstimated,
     /** Printed sides over all copies. */
     impressions: z.int().exactOptional(),
-    /** Printers that can print the order now. */
+    /** Printers that can print the order now, the cheapest faithful one first. */
     printers: z.array(z.string()),
+    /** What each of them would change in the print, or why no printer can make it. */
+    notes: z.array(z.string()),
     resizedAt: z
       .array(z.object({ printer: z.string(), effect: z.string() }))
       .exactOptional()

@@ -2,7 +2,7 @@
 
 import type { Core } from "../../core.ts";
 import { defined } from "../../domain/defined.ts";
-import type { UserId } from "../../domain/ids.ts";
+import type { PrinterName, UserId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/jobs/job.ts";
 import { countUnfinishedCopies } from "../../domain/jobs/job-rest.ts";
 import {
@@ -14,11 +14,12 @@ import {
 } from "../../domain/jobs/print-room-order.ts";
 import { toPurseField } from "../../domain/limits/purse.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import type { Language } from "../../words/index.ts";
+import { type Language, say } from "../../words/index.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
 import { whereToPaySentence } from "../../words/release-steps.ts";
 import type { MyOrderView, OrderView } from "./routes.ts";
-import { encodeRuleEffect } from "../../domain/limits/rule-effect.ts";
+import { sizeChangesOfEffect } from "../../domain/limits/rule-effect.ts";
+import { printersForJob } from "../jobs/index.ts";
 
 export const toRoomView = ({ open, papers, bindings, version = 0 } = noPrintRoom) => ({
   open,
@@ -52,7 +53,10 @@ export const listMyOrders = (core: Core, user: UserId, language: Language): MyOr
       }));
     return {
       ...toMyOrderView(order),
-      ...defined({ offer: core.accounting.query({ name: "order-offer", order: order.id }) }),
+      ...defined({
+        offer: core.accounting.query({ name: "order-offer", order: order.id }),
+        offerOnCredit: core.accounting.query({ name: "order-offer", order: order.id, purse: "credit" }),
+      }),
       ...(refusals.length > 0 ? { refusals } : {}),
     };
   });
@@ -62,33 +66,36 @@ export const toRefusalView = ({ currency, zone }: Core, refusal: Refusal, langua
   sentence: refusalSentence(language, refusal, currency, zone),
 });
 
-export function buildOrderView({ accounting }: Core, order: PrintRoomOrder): OrderView | undefined {
+export function buildOrderView(core: Core, order: PrintRoomOrder, language: Language): OrderView | undefined {
+  const { accounting } = core;
   const user = accounting.query({ name: "user", id: order.user });
   if (!user) return undefined;
   const job = isOpenOrder(order) ? accounting.query({ name: "job", id: order.job }) : undefined;
-  const quote = job && accounting.query({ name: "quote", job: job.id });
-  const validQuote = quote && !isRefusal(quote) ? quote : undefined;
-  const queuePrinters =
-    (job && isHeld(job) && accounting.query({ name: "queue", queue: job.queue })?.printers) || [];
+  const all = job && isHeld(job) ? printersForJob(core, job, language, []) : [];
+  const places = all.filter(({ price, approval }) => price !== undefined && !approval);
+  const printer = places[0]?.printer as PrinterName | undefined;
+  const quote = job && accounting.query({ name: "quote", job: job.id, ...defined({ printer }) });
   const room = accounting.query({ name: "print-room" }) ?? noPrintRoom;
   const request = job?.rest ? { ...order, copies: countUnfinishedCopies(job) } : order;
-  const places = queuePrinters.flatMap((printer) => {
-    const terms = accounting.query({ name: "quote", job: order.job, printer });
-    return isRefusal(terms) ? [] : { printer, terms };
-  });
-  const resizedAt = places.flatMap(({ printer, terms }) =>
-    terms.resized ? { printer, effect: encodeRuleEffect(terms) } : [],
+  const resizedAt = places.flatMap(({ printer, effect = "" }) =>
+    sizeChangesOfEffect(effect).length > 0 ? { printer, effect } : [],
   );
+  const notes = (places.length > 0 ? places : all).flatMap((place) => {
+    const { sentence = place.approval?.sentence ?? [], ruled = [], otherwise = [] } = place;
+    const text = [sentence, ruled.map((change) => say(language, `rule.becomes.${change}`)), otherwise].flat();
+    return text.length > 0 ? `${place.title ?? place.printer} · ${text.join(" ")}` : [];
+  });
   return {
     ...toMyOrderView(order),
     ...(order.state === "accepted" && !job ? { stopped: true } : {}),
     login: user.login,
     name: user.name,
     ...defined({ colorEstimated: job?.document?.facts?.estimated }),
-    ...(validQuote
-      ? { estimate: estimateOrderPrice(validQuote, request, room), impressions: validQuote.impressions }
+    ...(quote && !isRefusal(quote)
+      ? { estimate: estimateOrderPrice(quote, request, room), impressions: quote.impressions }
       : {}),
     printers: places.map(({ printer }) => printer),
     ...(resizedAt.length > 0 ? { resizedAt } : {}),
+    notes,
   };
 }

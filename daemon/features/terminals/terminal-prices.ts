@@ -24,11 +24,12 @@ export function* answerPriceQueries(
       const printers = asked.map(({ printer }) => printer);
       return stoppedAfter === undefined ? { job, ticket, printers } : { job, stoppedAfter, printers };
     });
-    const explanations = (yield* accounting.query({
-      name: "explain-many-releases",
-      jobs,
-      depth: "first-ways",
-    })).flat();
+    const explain = (isPaid: boolean) =>
+      accounting.query({ name: "explain-many-releases", jobs, depth: "first-ways", isPaid });
+    let explanations = (yield* explain(false)).flat();
+    // If nothing prints without paying, the amount to pay has to do for all.
+    if (jobs.length > 1 && explanations.every(({ refusal }) => refusal))
+      explanations = (yield* explain(true)).flat();
     // The credit is that before the first job, because the terminal adds up the prices itself.
     const credits = new Map<string | undefined, Explanation["credit"]>();
     for (const [n, query] of byJob.flat().entries()) {

@@ -5,12 +5,14 @@ import { type Fields, useFields } from "../../shared/fields.ts";
 import { Form, FormFoot } from "../../shared/form.tsx";
 import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts";
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
+import { priceOfPages, refundedPages } from "../../../daemon/words/refund-size.ts";
 import { useApiAction } from "../../shared/actions.ts";
 import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
-type Pages = NonNullable<JobMoney["refundablePages"]>;
+type Charge = Parameters<typeof priceOfPages>[1] &
+  NonNullable<Parameters<typeof priceOfPages>[0]["charge"]> & { readonly charge: string };
 
 /** Formats a refund's amount and pages, omitting whichever is zero. */
 export const formatRefund = (
@@ -25,10 +27,8 @@ export const formatRefund = (
 
 /** Refund form. Renders nothing if no page was printed or the job was already refunded. */
 export function JobRefund({ job }: { readonly job: JobView & JobMoney }) {
-  const { id, refundable = 0, refundablePages: whole } = job;
-  return whole === undefined ? null : (
-    <RefundForm key={whole.charge} job={id} paid={refundable} whole={whole} />
-  );
+  const { id, refundable: paid = 0, refundablePages: pages, lines = [] } = job;
+  return pages && <RefundForm key={pages.charge} job={id} whole={{ ...pages, paid, lines } as Charge} />;
 }
 
 /** The counts and the amount are absent until the user types them. */
@@ -43,23 +43,18 @@ interface RefundValues {
  * Returns the refund form's amount and page count. As long as the user has typed only one of the two, the
  * other is calculated from it.
  */
-function calculateRefundSize(form: Fields<RefundValues>, paid: number, whole: Pages) {
+function calculateRefundSize(form: Fields<RefundValues>, whole: Charge) {
+  const { paid } = whole;
   const { typedPages, typedColor, typedAmount } = form.values;
-  const typedRefund = typedAmount && paid > 0 ? Math.min(paid, typedAmount.amount ?? 0) : undefined;
-  const pages =
-    typedPages === undefined
-      ? typedRefund === undefined
-        ? whole.pages
-        : Math.floor((whole.pages * typedRefund) / paid)
-      : Number(typedPages);
+  const derived = refundedPages(whole, {
+    amount: typedAmount ? Math.min(paid, typedAmount.amount ?? 0) : paid,
+    ...(typedPages === undefined ? {} : { pages: Number(typedPages) }),
+  });
+  const { pages } = derived;
   const maxColor = Math.min(pages, whole.colorPages);
   const minColor = Math.max(0, pages - whole.pages + whole.colorPages);
-  const share = Math.floor((whole.colorPages * pages) / Math.max(1, whole.pages));
-  const colorPages = Math.max(minColor, Math.min(maxColor, Number(typedColor ?? share)));
-  const colorPart = (whole.colorPrice * colorPages) / Math.max(1, whole.colorPages);
-  const monoPart =
-    ((paid - whole.colorPrice) * (pages - colorPages)) / Math.max(1, whole.pages - whole.colorPages);
-  const price = pages >= whole.pages ? paid : Math.round(colorPart + monoPart);
+  const colorPages = Math.max(minColor, Math.min(maxColor, Number(typedColor ?? derived.colorPages)));
+  const price = priceOfPages({ charge: whole }, whole, pages, colorPages);
   const amount = typedAmount ? typedAmount.amount : price;
   const isValid =
     amount !== undefined && amount >= 0 && amount <= paid && pages <= whole.pages && amount + pages > 0;
@@ -82,20 +77,13 @@ function calculateRefundSize(form: Fields<RefundValues>, paid: number, whole: Pa
   };
 }
 
-function RefundForm({
-  job,
-  paid,
-  whole,
-}: {
-  readonly job: string;
-  readonly paid: number;
-  readonly whole: Pages;
-}) {
+function RefundForm({ job, whole }: { readonly job: string; readonly whole: Charge }) {
+  const { paid } = whole;
   const words = useWords();
   const { say, money } = words;
   const form = useFields<RefundValues>({ reason: "" });
   const { reason } = form.values;
-  const size = calculateRefundSize(form, paid, whole);
+  const size = calculateRefundSize(form, whole);
   const { amount = 0, pages } = size;
   const save = useApiAction(
     "PUT /api/v1/jobs/{job}/refund",

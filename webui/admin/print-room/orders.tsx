@@ -20,7 +20,6 @@ import { PageHead } from "../parts/page-head.tsx";
 import { Allowed } from "../parts/permissions.tsx";
 import { TextareaField } from "../parts/textarea-field.tsx";
 import { PrintRoomForm } from "./print-room-form.tsx";
-import { effectText } from "../../../daemon/words/rule-effect.ts";
 
 export function OrdersPage() {
   const { say } = useWords();
@@ -120,7 +119,11 @@ function OrderDetails({ order }: { readonly order: OrderView }) {
           [say("payments.state"), say(orderStateKeyOf(order))],
         ]}
       />
-      <SizeChanges order={order} />
+      {order.notes.map((text) => (
+        <Text key={text} size="sm" fw={600}>
+          {text}
+        </Text>
+      ))}
       <Allowed to="jobs.change">
         {(state === "asked" || state === "quoted") && <QuoteForm order={order} />}
         {state === "accepted" && <PrintButtons order={order} />}
@@ -166,18 +169,6 @@ function QuoteForm({ order: { id, price, estimate } }: { readonly order: OrderVi
       </Group>
     </>
   );
-}
-
-/** Names the printers at which the document would change size. */
-function SizeChanges({ order: { resizedAt = [] } }: { readonly order: OrderView }) {
-  const { printerName, language } = useWords();
-  return resizedAt.map(({ printer, effect }) => (
-    <Text
-      key={printer}
-      size="sm"
-      fw={600}
-    >{`${printerName(printer)} · ${effectText(language, effect)}`}</Text>
-  ));
 }
 
 function PrintButtons({ order }: { readonly order: OrderView }) {

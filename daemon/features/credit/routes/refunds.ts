@@ -17,7 +17,13 @@ export const jobMoney = z.object({
    * amount paid for colour pages.
    */
   refundablePages: z
-    .object({ charge: z.string(), pages: z.int(), colorPages: z.int(), colorPrice: moneyOut })
+    .object({
+      charge: z.string(),
+      pages: z.int(),
+      colorPages: z.int(),
+      colorPrice: moneyOut,
+      offered: z.object({ pages: z.int(), colorPages: z.int() }).exactOptional(),
+    })
     .exactOptional(),
   /** The charge that can be moved to another payer, with its present payer and its amount at list price. */
   movable: z.object({ charge: z.string(), purse, amount: moneyOut }).exactOptional(),

@@ -61,22 +61,26 @@ import { type DueRun, dueRun } from "./sync-schedule.ts";
 import { creditId, listUnbookedCredit, type RunContext, setUnitTitles, syncPerson } from "./sync-writes.ts";
 
 export interface SourceRunsDeps extends OpeningDeps, Pick<Core, "box" | "log"> {
+  readonly accounting: Pick<Core["accounting"], "query" | "execute" | "rehearse">;
   /** The folder of the list files that serve as sources. */
   readonly folder: string;
   /** False on non-voting boxes, which run no scheduled synchronisations. */
   readonly mayRead: boolean;
 }
 
+/** The names of the people whom a run adds, changes and removes. */
+interface RunChanges extends Record<"added" | "changed" | "left", string[]> {
+  /** True if so many users leave that an administrator must confirm. */
+  asks: boolean;
+}
+
+const noChanges = (): RunChanges => ({ added: [], changed: [], left: [], asks: false });
+
 /** What a synchronisation run would do. */
-export interface RunPreview {
+export interface RunPreview extends RunChanges {
   readonly read: number;
-  readonly added: readonly string[];
-  readonly changed: readonly string[];
-  readonly left: readonly KnownPerson[];
   readonly memberships: readonly SameGroups[];
   readonly problems: readonly PersonProblem[];
-  /** True if so many users would leave that an administrator must confirm. */
-  readonly asks: boolean;
   readonly unused: UnusedParts | undefined;
 }
 
@@ -148,23 +152,27 @@ export class SourceRuns {
     return isRefusal(started) ? started : started.run;
   }
 
-  /** Reads the whole user source and returns what a synchronisation would do, without changing anything. */
-  async preview(source: Source): Promise<RunPreview | SourceProblem> {
+  /** Reads the whole user source, and rehearses its synchronisation with all leavers confirmed. */
+  async preview(source: Source, by: Actor = this.#by): Promise<RunPreview | SourceProblem> {
     const compared = await this.#compare(source, true).finally(() => this.#progress.delete(source.name));
     if (isSourceProblem(compared)) return compared;
-    const { comparison, known } = compared;
-    const left = await finishInTurns(comparison.leavers(listsEverybody(source)));
-    const run = this.#deps.accounting.query({ name: "run", source: source.name });
-    return {
-      read: comparison.read,
-      added: comparison.changed.filter(({ isNew }) => isNew).map(displayNameOf),
-      changed: comparison.changed.filter(({ isNew }) => !isNew).map(displayNameOf),
-      left,
-      memberships: [...comparison.memberships.values()],
-      problems: comparison.problems,
-      unused: compared.unused,
-      asks: hasTooManyLeavers(left.length, countPresent(known), run?.left),
-    };
+    const { comparison, unused } = compared;
+    const accounting = this.#deps.accounting.rehearse();
+    const before = accounting.query({ name: "run", source: source.name });
+    const next = { source: source.name, run: (before?.run ?? 0) + 1, box: this.#deps.box, full: true };
+    await accounting.execute({ name: "begin-run", by: this.#by, ...next });
+    const run = accounting.query({ name: "run", source: source.name }) ?? next;
+    const rehearsal = new SourceRuns({ ...this.#deps, accounting, pins: { add: () => undefined } });
+    const done = noChanges();
+    await rehearsal.#apply(
+      source,
+      run,
+      { by, full: true, leavers: Number.POSITIVE_INFINITY },
+      compared,
+      done,
+    );
+    const memberships = [...comparison.memberships.values()];
+    return { ...done, read: comparison.read, memberships, problems: rehearsal.problems(source.name), unused };
   }
 
   /** Tests unsaved options of a directory or a cloud by reading ten users. */
@@ -319,25 +327,33 @@ export class SourceRuns {
     }
   }
 
-  async #synchronize(
-    source: Source,
-    run: SourceRun,
-    { by: requester, full, leavers = 0, same }: RunRequest,
-  ): Promise<RunResult> {
-    const compared = await this.#compare(source, full, run.marker, same);
+  async #synchronize(source: Source, run: SourceRun, request: RunRequest): Promise<RunResult> {
+    const compared = await this.#compare(source, request.full, run.marker, request.same);
     this.#unused.set(source.name, isSourceProblem(compared) ? undefined : compared.unused);
-    if (isSourceProblem(compared)) return { counts: noCounts, ...compared };
+    return isSourceProblem(compared)
+      ? { counts: noCounts, ...compared }
+      : this.#apply(source, run, request, compared);
+  }
+
+  async #apply(
+    source: Source,
+    run: Pick<SourceRun, "run" | "left" | "marker">,
+    { by: requester, full, leavers = 0 }: RunRequest,
+    compared: RunComparison,
+    done = noChanges(),
+  ): Promise<RunResult> {
     const { comparison, known, units, titles, sender: by = requester } = compared;
     const problems = comparison.problems.slice(0, maxProblems);
     this.#problems.set(source.name, problems);
     const leaving = await finishInTurns(
       comparison.leavers((full || compared.isWhole) && listsEverybody(source)),
     );
-    const needsConfirmation =
-      leaving.length > leavers && hasTooManyLeavers(leaving.length, countPresent(known), run.left);
+    done.asks = hasTooManyLeavers(leaving.length, countPresent(known), run.left);
+    const needsConfirmation = done.asks && leaving.length > leavers;
     const changed = needsConfirmation ? withoutReplacements(comparison.changed, leaving) : comparison.changed;
     const counts = { ...noCounts, read: comparison.read, refused: comparison.problems.length };
-    const count = (counter: keyof RunCounts): void => {
+    const count = (counter: "added" | "changed" | "left", name: string): void => {
+      done[counter].push(name);
       counts[counter] += 1;
       this.#progress.set(source.name, {
         read: counts.read,
@@ -358,7 +374,7 @@ export class SourceRuns {
     if (!needsConfirmation)
       await forEachInBatches(
         leaving,
-        async (person) => void ((await this.#leave(context, person)) && count("left")),
+        async (person) => void ((await this.#leave(context, person)) && count("left", person.name)),
       );
     const returningIds = new Set(changed.map(({ person }) => person.id));
     const before = known
@@ -368,7 +384,7 @@ export class SourceRuns {
     await this.#closeLeavers(by, [...before, ...leaving]);
     await forEachInBatches(changed, async (person) => {
       const change = this.#isStopped ? undefined : await syncPerson(this.#deps, context, person);
-      if (change) count(change);
+      if (change) count(change, displayNameOf(person));
     });
     if (this.#isStopped) return { counts, problem: "broken-off" };
     await units.update(this.#deps.accounting, by, source.name);

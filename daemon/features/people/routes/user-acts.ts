@@ -37,7 +37,7 @@ const actPreview = z.object({
   /** The people for whom something would change, each with a sentence that says what. */
   changed: z.array(person.extend({ sentence: z.string() })),
   unchanged: z.array(person),
-  /** The people for whom the action would be refused. Running it can refuse more, for lack of a right. */
+  /** The people for whom the action would be refused. */
   failed: z.array(person.extend({ sentence: z.string() })),
 });
 export type ActPreview = z.output<typeof actPreview>;

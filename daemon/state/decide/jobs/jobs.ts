@@ -157,7 +157,7 @@ function refuseWhilePrinting(view: View, { reservation, printer: name }: Job): R
   return refuse("job-not-possible", { printing: printer ? displayName(printer) : name });
 }
 
-const toHeldJob = (job: Job): Job => ({ ...job, state: "pending-held", reasons: waitingReasons(job) });
+export const toHeldJob = (job: Job): Job => ({ ...job, state: "pending-held", reasons: waitingReasons(job) });
 
 /** A job that has already ended is refused, since a delayed duplicate can arrive after it was printed. */
 export function acceptJob(command: Command<"accept-job">, view: View): Job | Refusal {

@@ -49,6 +49,7 @@ import { continuesSheets, offerToBeginAgain, planWithBatches } from "./job-rests
 import { validateTicket } from "./jobs.ts";
 import {
   applyRules,
+  checkOrderedPrint,
   checkPrintAllowed,
   checkTrackedPrint,
   type PrintCheck,
@@ -181,11 +182,12 @@ export function priceRelease(
   const print = { ruled, user: payer, printer, queue, quote: total, isUncounted: facts.original?.uncounted };
   onRuled?.(print);
   const isLenient = queue.mode === "tracked";
-  const refused = isLenient ? checkTrackedPrint(view, print, job) : checkPrintAllowed(view, print);
-  if (refused) return refused;
-  const isRuled = ruled.applied.length > 0 || ruled.watermark;
   // An order got its purse and its offered pages when it was accepted.
   const isOrder = job.order !== undefined;
+  const check = isLenient ? checkTrackedPrint : isOrder ? checkOrderedPrint : checkPrintAllowed;
+  const refused = check(view, print, job);
+  if (refused) return refused;
+  const isRuled = ruled.applied.length > 0 || ruled.watermark;
   const pages = pricePages(view, {
     payer,
     named: job,

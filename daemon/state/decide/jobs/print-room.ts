@@ -15,7 +15,15 @@ import {
   restOfOrder,
 } from "../../../domain/jobs/print-room-order.ts";
 import type { Purse } from "../../../domain/limits/purse.ts";
-import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
+import {
+  badInput,
+  isRefusal,
+  notFound,
+  type Refusal,
+  type RefusalCode,
+  refuse,
+} from "../../../domain/refusal.ts";
+import type { User } from "../../../domain/people/user.ts";
 import { toOfferedField } from "../../../domain/limits/quota-usage.ts";
 import { evenPrices, priceOrder } from "../../order-pricing.ts";
 import { findPricesOfQueue } from "../../pricing.ts";
@@ -23,16 +31,18 @@ import type { AfterRecall } from "../limits/offered-pages.ts";
 import { keys } from "../../keys.ts";
 import { checkActivityChosen } from "../../purse-choice.ts";
 import { keepsQuotaUsage } from "../../quota-usage.ts";
+import { readRuleBook } from "../../rule-books.ts";
 import type { SeenVersion } from "../../seen-version.ts";
 import type { View } from "../../transaction-view.ts";
 import { holdPages } from "../money/holds.ts";
 import { appendAuditRow } from "../reports/audit.ts";
 import { type CommandOf, type CommandTable, usualRules } from "../command-table.ts";
 import { appendJobRow, endJob, findJobEndRow, toJobOfRow } from "./job-ending.ts";
-import { validateTicket } from "./jobs.ts";
+import { toHeldJob, validateTicket } from "./jobs.ts";
+import { priceRelease } from "./payer-and-print-checks.ts";
 import { isStale, nextVersion } from "../optimistic-locking.ts";
 import { cancelOrder, chargeRestOfOrder, putOrder } from "./print-room-holds.ts";
-import { checkOrderApproved } from "../limits/print-approvals.ts";
+import { checkApproved } from "../limits/print-approvals.ts";
 import { checkOrderNotForbidden } from "../limits/rights.ts";
 import { loginOf } from "../users.ts";
 
@@ -94,7 +104,7 @@ function setPrintRoom(command: Command<"set-print-room">, view: View): PrintRoom
 const notPossible = refuse("order-state");
 
 /** Turns a user's held job into a print-room order. Idempotent for the same order id. */
-export function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder | Refusal {
+function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder | Refusal {
   const { user, order: id, job: jobId, wish } = command;
   const before = view.get(keys.order(id));
   if (before) return before.user === user && before.job === jobId ? before : refuse("command-conflict");
@@ -115,11 +125,12 @@ export function placeOrder(command: Command<"place-order">, view: View): PrintRo
   const person = view.get(keys.user(user));
   const activityRefusal = person && checkActivityChosen(view, person, job);
   if (activityRefusal) return activityRefusal;
-  const forbidden = person && checkOrderNotForbidden(view, person, hasColor(job));
-  if (forbidden) return forbidden;
-  const unapproved = checkOrderApproved(view, job, ticket);
-  if (unapproved) return unapproved;
-  view.put(keys.job(job.id), { ...job, ticket, order: id });
+  // Its owner hands the document over, so neither their PIN nor their computer holds it back any longer.
+  const { pin: _pin, ...handed } = job;
+  const ordered = toHeldJob({ ...handed, heldByClient: false, ticket, order: id });
+  const refused = person && checkOrder(view, person, ordered);
+  if (refused) return refused;
+  view.put(keys.job(job.id), ordered);
   const order: PrintRoomOrder = {
     ...wish,
     id,
@@ -132,6 +143,35 @@ export function placeOrder(command: Command<"place-order">, view: View): PrintRo
   };
   view.put(keys.order(id), order);
   return order;
+}
+
+/** The refusals that are not about a machine. For the others, the print room may have one outside Quoin. */
+const refusedAnywhere: readonly RefusalCode[] = [
+  "right-missing",
+  "patron-blocked",
+  "account-closed",
+  "document-empty",
+];
+
+/** Judges an order as its release will be. It does not name its printer, so it needs the approvals of each. */
+function checkOrder(view: View, owner: User, job: Job): Refusal | undefined {
+  const { facts, problem } = job.document ?? {};
+  const hasColor = facts !== undefined && quoteDocument(facts, job.ticket, evenPrices).impressionsColor > 0;
+  const forbidden = problem ? refuse(problem) : checkOrderNotForbidden(view, owner, hasColor);
+  if (forbidden) return forbidden;
+  const mayNeedYes = readRuleBook(view)?.rules.some(({ action }) => action.do === "approve");
+  const printers = view.get(keys.queue(job.queue))?.printers ?? [];
+  const refusals: Refusal[] = [];
+  for (const printer of printers) {
+    const priced = priceRelease(view, job, printer, job.ticket, ["rasters", "ghostscript", "watermarks"]);
+    if (isRefusal(priced)) refusals.push(priced);
+    else if (!mayNeedYes) break;
+    const unapproved = !isRefusal(priced) && checkApproved(view, job, job.ticket, priced);
+    if (unapproved) return refuse(unapproved.refused, { ...unapproved.with, printer });
+  }
+  return refusals.length < printers.length
+    ? undefined
+    : refusals.find(({ refused }) => refusedAnywhere.includes(refused));
 }
 
 /** Quotes an order's price. Without a price, the print room refuses the order, or the rest of a stopped one. */
@@ -168,8 +208,8 @@ export function answerOrder(command: Command<"answer-order">, view: View): Print
   const person = view.get(keys.user(user));
   if (!person || person.closed) return refuse("account-closed");
   const job = view.get(keys.job(order.job));
-  const forbidden = checkOrderNotForbidden(view, person, hasColor(job));
-  if (forbidden) return forbidden;
+  const refused = job && checkOrder(view, person, job);
+  if (refused) return refused;
   const quoted = priceOrder(view, order, person, chosen);
   if (isRefusal(quoted)) return quoted;
   const skipsQuotas = !keepsQuotaUsage(view);
@@ -184,10 +224,6 @@ export function answerOrder(command: Command<"answer-order">, view: View): Print
     : defined({ attribution, quotas, pages: { impressions, impressionsColor, sheets } });
   return putOrder(view, { ...order, ...toOfferedField(offered?.use), ...counted }, "accepted");
 }
-
-const hasColor = (job: Job | undefined): boolean =>
-  job?.document?.facts !== undefined &&
-  quoteDocument(job.document.facts, job.ticket, evenPrices).impressionsColor > 0;
 
 function finishOrder(
   { user, order: id, state, by }: Command<"finish-order">,

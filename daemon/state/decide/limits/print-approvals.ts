@@ -3,7 +3,7 @@ import { formatLoggedJobNumber } from "../../../domain/boxes/box.ts";
 import type { ConversionEngine } from "../../../domain/jobs/conversion-plan.ts";
 import { defined } from "../../../domain/defined.ts";
 import type { Ticket } from "../../../domain/jobs/document.ts";
-import type { JobId, PrinterName, UserId } from "../../../domain/ids.ts";
+import type { JobId, OrderId, PrinterName, UserId } from "../../../domain/ids.ts";
 import { isHeld, isPendingDeletion, type Job } from "../../../domain/jobs/job.ts";
 import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
 import {
@@ -24,7 +24,6 @@ import { type CommandOf, type CommandTable, done, type Done, usualRules } from "
 import { enqueueNotification } from "../reports/mail-queue.ts";
 import { notifyAndMail, removeApprovalMessages } from "../reports/notifications.ts";
 import { mayRelease, type PricedJob, priceRelease } from "../jobs/payer-and-print-checks.ts";
-import { readRuleBook } from "../../rule-books.ts";
 
 export interface PrintApprovalCommands {
   /**
@@ -131,19 +130,13 @@ export function checkApproved(
     : refuse("rule-approval-needed", { manager });
 }
 
-/**
- * Refuses an order of the print room that lacks a yes at any printer of the job's queue. The order does not say
- * where it will be printed, and is checked again at its release.
- */
-export function checkOrderApproved(view: TimedReader, job: Job, ticket: Ticket): Refusal | undefined {
-  if (!readRuleBook(view)?.rules.some(({ action }) => action.do === "approve")) return undefined;
-  for (const printer of view.get(keys.queue(job.queue))?.printers ?? []) {
-    const priced = priceRelease(view, job, printer, ticket, ["rasters", "ghostscript", "watermarks"]);
-    const refused = isRefusal(priced) ? undefined : checkApproved(view, job, ticket, priced);
-    if (refused) return refused;
-  }
-  return undefined;
-}
+/** Prices the print that a yes is asked for: the owner's own, or an order if they may not print it themselves. */
+export const priceForApproval: typeof priceRelease = (view, job, ...print) => {
+  const own = priceRelease(view, job, ...print);
+  return isRefusal(own) && view.get(keys.printRoom)?.open
+    ? priceRelease(view, { ...job, order: "" as OrderId }, ...print)
+    : own;
+};
 
 /** Records the requests that a print needs, and notifies those who may answer them. */
 export function requestPrintApproval(command: Command<"request-print-approval">, view: View): Done | Refusal {
@@ -152,7 +145,7 @@ export function requestPrintApproval(command: Command<"request-print-approval">,
   if (!job || isPendingDeletion(job, view.at)) return refuse("job-not-found");
   if (!isHeld(job)) return refuse("job-not-possible");
   const { ticket = job.ticket } = command;
-  const priced = priceRelease(view, job, printer, ticket, command.engines);
+  const priced = priceForApproval(view, job, printer, ticket, command.engines);
   if (isRefusal(priced)) return priced;
   const isChanged = !isSameTicket(ticket, job.ticket);
   const isOwner = by.kind === "user" && by.name === priced.payer?.login;

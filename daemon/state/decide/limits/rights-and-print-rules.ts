@@ -109,6 +109,12 @@ export function checkPrintAllowed(view: TimedReader, check: PrintCheck): Refusal
   return checkPrintRights(view, check);
 }
 
+/** Refuses the print of an order. The print room's staff make it, so hours and a plain `no` do not bind them. */
+export const checkOrderedPrint = (view: KeyReader, check: PrintCheck, job: Job): Refusal | undefined =>
+  check.ruled.ticket.confidential && !check.printer.cleared
+    ? refuse("printer-not-cleared", { name: check.printer.title ?? check.printer.name })
+    : checkTrackedPrint(view, check, job);
+
 /** Refuses a print on a tracked queue, which only a `never` can. It also binds a sender who is only named. */
 export function checkTrackedPrint(view: KeyReader, check: PrintCheck, { sender }: Job): Refusal | undefined {
   if (check.printer.outOfService)
@@ -188,6 +194,10 @@ export function applyRules(view: TimedReader, parts: RuleParts): RuleOutcome {
   return { ...outcome, watermark, applied: [...outcome.applied, ...added] };
 }
 
+/** A refusal may send people to the print room. A rule on quotas would be set off by the order's own pages. */
+const holdsForOrders = ({ when, action }: Rule): boolean =>
+  action.do !== "refuse" && action.do !== "redirect" && !testsQuota(when);
+
 function runRuleBook(view: TimedReader, { job, facts, user, printer, ticket, at }: RuleParts): RuleOutcome {
   const book = readRuleBook(view);
   if (!book || book.rules.length === 0) return { ticket, applied: [] };
@@ -209,5 +219,6 @@ function runRuleBook(view: TimedReader, { job, facts, user, printer, ticket, at 
     }),
     ...(job.document ? { format: job.document.format } : {}),
   };
-  return runRules(book.rules, ruled, toLocalTime(view.at, zoneOfSite(view, printer.site, book.zone)), at);
+  const rules = job.order === undefined ? book.rules : book.rules.filter(holdsForOrders);
+  return runRules(rules, ruled, toLocalTime(view.at, zoneOfSite(view, printer.site, book.zone)), at);
 }

@@ -1,12 +1,12 @@
 // Queries about the print room and its orders.
 import { priceOrder } from "../../order-pricing.ts";
-import { ifUserInScope, recordsInScope } from "../scope-rules.ts";
-import type { JobId, OrderId, UserId } from "../../../domain/ids.ts";
+import { recordsInScope } from "../scope-rules.ts";
+import type { OrderId, UserId } from "../../../domain/ids.ts";
 import type { PrintRoom, PrintRoomOrder } from "../../../domain/jobs/print-room-order.ts";
 import type { Purse } from "../../../domain/limits/purse.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import { missingCreditOf } from "../../../domain/jobs/release-step.ts";
-import { answerOrder, placeOrder } from "../../decide/jobs/print-room.ts";
+import { answerOrder } from "../../decide/jobs/print-room.ts";
 import { keys } from "../../keys.ts";
 import type { Offer } from "../../../domain/limits/offer.ts";
 import { listOwnPurses } from "../../purse-choice.ts";
@@ -26,11 +26,9 @@ export interface PrintRoomQueries {
   /** Print-room orders, newest first. Finished orders are kept for some weeks. */
   orders: { input: { user?: UserId }; answer: readonly PrintRoomOrder[] };
   /** What quotas would offer of a quoted order, if its owner accepted it now. */
-  "order-offer": { input: { order: OrderId }; answer: Offer | undefined };
+  "order-offer": { input: { order: OrderId; purse?: Purse }; answer: Offer | undefined };
   /** The purses of its owner with which a quoted order would be refused. */
   "order-refusals": { input: { order: OrderId }; answer: readonly OrderRefusal[] };
-  /** Why an order of so many copies of a job would be refused. */
-  "try-order": { input: { user: UserId; job: JobId; copies: number }; answer: Refusal | undefined };
 }
 
 export const printRoomQueries: QueryTable<PrintRoomQueries> = {
@@ -46,7 +44,6 @@ export const printRoomQueries: QueryTable<PrintRoomQueries> = {
     answer: listOrderRefusals,
     scope: { whole: "Its order is found with a scoped query." },
   },
-  "try-order": { answer: tryOrder, scope: ifUserInScope(undefined) },
   "order-offer": {
     answer: findOrderOffer,
     scope: { whole: "It names nobody, and its order is found with a scoped query." },
@@ -59,7 +56,7 @@ function findOrderOffer(
 ): Offer | undefined {
   const order = state.get(keys.order(query.order));
   const user = order?.state === "quoted" ? state.get(keys.user(order.user)) : undefined;
-  const priced = order && user && priceOrder(state, order, user);
+  const priced = order && user && priceOrder(state, order, user, query.purse);
   return isRefusal(priced) ? undefined : priced?.quote.offered;
 }
 
@@ -72,7 +69,7 @@ function listOrderRefusals(
   if (!user || order?.price === undefined) return [];
   const accepted = {
     name: "answer-order",
-    by: actorOf(user.id),
+    by: { kind: "user", name: user.login },
     user: user.id,
     order: order.id,
     price: order.price,
@@ -86,21 +83,3 @@ function listOrderRefusals(
     return { purse, refusal, ...(missingCreditOf(refusal) ? { placesToPay: listPlacesToPay(state) } : {}) };
   });
 }
-
-function tryOrder(
-  state: StateReader,
-  { user, job, copies }: QueryOf<PrintRoomQueries, "try-order">,
-): Refusal | undefined {
-  const order = {
-    name: "place-order",
-    by: actorOf(user),
-    user,
-    order: "trial" as OrderId,
-    job,
-    wish: { copies },
-  } as const;
-  return new Rehearsal(state, "verdict").tryCommand((view) => placeOrder(order, view));
-}
-
-/** Neither decision looks at who asks. */
-const actorOf = (user: UserId) => ({ kind: "user", name: user }) as const;

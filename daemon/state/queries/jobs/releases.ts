@@ -21,6 +21,8 @@ interface PlannedReleases {
     stoppedAfter?: number;
   }[];
   readonly depth: Depth;
+  /** Explains each job as if the credit that those before it lack had been added. */
+  readonly isPaid?: boolean;
 }
 
 export interface ReleaseQueries {
@@ -80,13 +82,16 @@ export const releaseQueries: QueryTable<ReleaseQueries> = {
   },
 };
 
-function explainReleases(state: StateReader, { jobs, depth }: PlannedReleases): LongWork<Explanation[][]> {
+function explainReleases(
+  state: StateReader,
+  { jobs, depth, isPaid }: PlannedReleases,
+): LongWork<Explanation[][]> {
   const rehearsal = new Rehearsal(state, depth);
   return mapInSteps(jobs, ({ job: id, printers, ticket, stoppedAfter }) => {
     const whole = state.jobs.job(id);
     const job = whole && stoppedAfter !== undefined ? rehearsal.stopAfter(whole, stoppedAfter) : whole;
     return job
-      ? rehearsal.explain(job, ticket ?? job.ticket, printers)
+      ? rehearsal.explain(job, ticket ?? job.ticket, printers, isPaid)
       : printers.map(() => ({ refusal: refuse("job-not-found"), steps: [], ways: [] }));
   });
 }

@@ -8,7 +8,7 @@ import { withMonochrome } from "../../../domain/limits/print-rule.ts";
 import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import type { User } from "../../../domain/people/user.ts";
 import { priceRelease } from "../../decide/jobs/payer-and-print-checks.ts";
-import { checkApproved, isRequestOpen } from "../../decide/limits/print-approvals.ts";
+import { checkApproved, priceForApproval, isRequestOpen } from "../../decide/limits/print-approvals.ts";
 import { readNesting } from "../../groups.ts";
 import { keys } from "../../keys.ts";
 import { listApprovers, maxNotifiedApprovers, mayApprove } from "../../print-approvers.ts";
@@ -67,7 +67,7 @@ function findApprovalNeed(state: StateReader, query: Query<"approval-need">): Ap
   const job = state.jobs.job(query.job);
   if (!job) return undefined;
   const { ticket = job.ticket } = query;
-  const priced = priceRelease(state, job, query.printer, ticket, state.engines);
+  const priced = priceForApproval(state, job, query.printer, ticket, state.engines);
   if (isRefusal(priced)) return undefined;
   const refusal = checkApproved(state, job, ticket, priced);
   const { payer: owner, quote } = priced;

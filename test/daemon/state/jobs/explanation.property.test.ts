@@ -5,9 +5,6 @@ import { test } from "node:test";
 import { fundsOf } from "../../../../daemon/domain/money/account.ts";
 import type { CommandId, JobId } from "../../../../daemon/domain/ids.ts";
 import type { Job } from "../../../../daemon/domain/jobs/job.ts";
-import { money } from "../../../../daemon/domain/money/money.ts";
-import type { RuleAction } from "../../../../daemon/domain/limits/print-rule.ts";
-import type { Quota } from "../../../../daemon/domain/limits/quota.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import type { WayOut } from "../../../../daemon/domain/jobs/release-step.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
@@ -17,74 +14,12 @@ import type { StateReader } from "../../../../daemon/state/reader.ts";
 import { stepSentence } from "../../../../daemon/words/release-steps.ts";
 import { languages } from "../../../../daemon/words/say.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
-import { accountOf, allocate, letters, setBudget, setPayer } from "../limits/budget-fixtures.ts";
-import { changeAmelie, group, sendJob, setQuota, settle, tryRelease } from "../limits/counted-jobs.ts";
-import { amelie, operator as by, colorCapabilities, createSchool, hall } from "../school.ts";
-import { World } from "../world.ts";
-import { createPicker, type Pick } from "../picker.ts";
-
-function setRandomQuota(world: World, pick: Pick): void {
-  const limits = pick(
-    { pages: 6 },
-    { pages: 12, color: 2 },
-    { color: 3 },
-    { amount: 3_200 },
-    { pages: 0 },
-    {},
-  );
-  const offer = pick(
-    {},
-    { offered: { beyond: "refuse" } } as const,
-    { offered: { beyond: "credit" } } as const,
-  );
-  const terms = {
-    span: pick("month", "month", "year"),
-    ...pick<Partial<Quota>>({}, {}, { sheets: true }, { now: true }),
-  } as const;
-  setQuota(world, pick(group("pupils"), group("pupils"), letters), limits, { ...offer, ...terms });
-}
-
-function createRandomSchool(pick: Pick, hasRules: boolean): World {
-  const world = createSchool(money(pick(0, 0, 1_700, 9_000, 90_000)));
-  world.must({ name: "report-printer", by, printer: hall, capabilities: colorCapabilities });
-  changeAmelie(world, { groups: ["6A", "club"], department: letters.name });
-  world.must({ name: "set-unit", by, unit: { kind: "group", name: "6A", parents: ["pupils"] } });
-  for (let n = pick(0, 1, 2); n > 0; n--) setRandomQuota(world, pick);
-  if (pick(true, false)) {
-    setBudget(world, letters, { pays: pick(true, false) });
-    allocate(world, letters, pick(100, 2_200, 20_000));
-  }
-  const setting = pick(
-    undefined,
-    undefined,
-    undefined,
-    { pays: "establishment" } as const,
-    { pays: "department", forbidsCredit: true } as const,
-  );
-  if (setting) setPayer(world, { kind: "group", name: "pupils" }, setting);
-  for (const name of ["pupils", "club"]) {
-    const ticks = pick(
-      {},
-      {},
-      {},
-      { print: true, "print-color": true },
-      { "print-color": "never" } as const,
-      { print: false },
-      { free: true },
-    );
-    if (Object.keys(ticks).length > 0) world.must({ name: "set-right", by, group: name, ticks });
-  }
-  const action = pick<RuleAction>(
-    { do: "black" },
-    { do: "two-sided" },
-    { do: "refuse" },
-    { do: "ask" },
-    { do: "price", permille: 500 },
-  );
-  const rules = [{ id: "r", when: pick({ pagesOver: 4 }, { color: true }), action }];
-  if (hasRules) world.must({ name: "set-rules", by, zone: "UTC", rules });
-  return world;
-}
+import { accountOf } from "../limits/budget-fixtures.ts";
+import { sendJob, settle, tryRelease } from "../limits/counted-jobs.ts";
+import { amelie, operator as by, hall } from "../school.ts";
+import type { World } from "../world.ts";
+import { createPicker } from "../picker.ts";
+import { copyOf, createRandomSchool, setRandomQuota } from "./random-school.ts";
 
 const toReader = (world: World): StateReader =>
   ({
@@ -96,8 +31,7 @@ const toReader = (world: World): StateReader =>
 
 /** Takes a way out in a copy of the school, and returns the price that is then reserved, or the refusal's code. */
 function takeWay(world: World, id: JobId, way: WayOut): number | string {
-  const copy = new World();
-  for (const [key, record] of world.records) copy.records.set(key, record);
+  const copy = copyOf(world);
   copy.must({
     name: "change-job",
     by,

@@ -420,9 +420,11 @@ test("the print room's estimate for a jammed job's unprinted part charges bindin
     job: restOf(world),
     quote: { total: 4_000, sheets: 5 },
     "print-room": room,
+    "job-printers": [],
+    "explain-releases": [],
   };
   const core = { accounting: { query: ({ name }: { name: string }) => answers[name] } } as unknown as Core;
-  assert.equal(buildOrderView(core, order)?.estimate, 24_000);
+  assert.equal(buildOrderView(core, order, "en")?.estimate, 24_000);
 });
 
 test("a jammed job's remainder stays held when the printer finishes after all, if it was given more pages or a new owner", () => {

@@ -20,6 +20,7 @@ import { needs } from "../../../../setup/tools.ts";
 import { testHttpClient } from "../../../../fakes/http-client.ts";
 import { openBooksFixture } from "../../../books/books-fixture.ts";
 import { fakeBookedCredit } from "../../../../fakes/booked-credit.ts";
+import { createPicker } from "../../../state/picker.ts";
 
 const by: Actor = { kind: "operator", name: "cli" };
 const school = "school" as SourceName;
@@ -191,6 +192,37 @@ test("if half the users vanish from a synced directory, closing their accounts n
   await read(rows(0, 200));
   assert.equal(named("p150")?.id, gone.id, "who returns is the same person");
   assert.equal(accounting.query({ name: "user-credit", user: gone.id })?.balance, 50_000);
+});
+
+test("the preview of a random list has the counts and the refused rows of the sync that follows it", async (t) => {
+  const { read, accounting, runs, folder } = await setUp(t);
+  await read(rows(0, 4));
+  for (let seed = 1; seed <= 15; seed++) {
+    const pick = createPicker(seed);
+    const login = `local${seed}`;
+    await accounting.execute({
+      name: "add-user",
+      by,
+      user: login as UserId,
+      login,
+      displayName: "L",
+      limited: true,
+    });
+    const people = [0, 1, 2, 3, 4, 5].filter(() => pick(true, true, false));
+    const lines = people.map((n) => `p${n};Person ${pick(1, 2)};C${pick(1000 + n, 1000 + n, 1000)};${n}`);
+    const list = [head, ...lines, `${login};Adopted;;9${seed}`].join("\n");
+    await writeFile(join(folder, school), list);
+    const source = accounting.query({ name: "source", source: school });
+    const { revision } = accounting;
+    const preview = source && (await runs.preview(source, by));
+    assert.ok(preview && !isSourceProblem(preview) && accounting.revision === revision);
+    const { counts } = await read(list, 100);
+    assert.deepEqual(
+      [preview.added.length, preview.changed.length, preview.left.length, preview.problems],
+      [counts?.added, counts?.changed, counts?.left, runs.problems(school)],
+      `seed ${seed}`,
+    );
+  }
 });
 
 test("the guard against mass account closures stops a directory sync that removes 49 users an hour by the second hour", async (t) => {
