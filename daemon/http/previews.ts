@@ -1,4 +1,4 @@
-// What the previews of lists share. A preview carries out the act itself, as a rehearsal.
+// What previews share. A preview carries out the act itself, as a rehearsal.
 import type { Core } from "../core.ts";
 import { isOverLimit } from "../domain/access/approval.ts";
 import type { ActSize } from "./approvals/request-size.ts";

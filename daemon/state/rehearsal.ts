@@ -2,8 +2,8 @@
 import { defined } from "../domain/defined.ts";
 import type { AccountId } from "../domain/ids.ts";
 import type { Account } from "../domain/money/account.ts";
-import { isRefusal } from "../domain/refusal.ts";
-import type { Command, Outcome } from "./commands.ts";
+import { isRefusal, refuse } from "../domain/refusal.ts";
+import { type Command, offlineRuleOf, type Outcome } from "./commands.ts";
 import { keys } from "./keys.ts";
 import { parseStored } from "./long-records.ts";
 import type { StateReader } from "./reader.ts";
@@ -35,6 +35,7 @@ export function startRehearsal(state: StateReader, readStored: ReadableKeys["get
     return copies.get(records);
   };
   const execute = (command: Command, browserToken?: string): Outcome => {
+    if (state.isAlone && !offlineRuleOf(command.name).startsWith("journal")) return refuse("box-cut-off");
     // A proof and the approval of an amount are asked for the whole act, before it begins.
     const safeguards = defined({ administrators: safeguardsOf(command.by)?.administrators });
     const { outcome, writes } = decide({ ...command, safeguards }, read, browserToken);

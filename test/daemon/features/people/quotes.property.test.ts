@@ -3,13 +3,16 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
+import { startRehearsal } from "../../../../daemon/state/rehearsal.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
+import type { StateReader } from "../../../../daemon/state/reader.ts";
+import { partial } from "../../../fakes/partial.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
 import { signInBrowser, startTestApi } from "../../http/api-fixture.ts";
 import { must } from "../../http/safeguards-fixture.ts";
 import { createPicker, type Pick } from "../../state/picker.ts";
 import { operator as by } from "../../state/school.ts";
-import type { World } from "../../state/world.ts";
+import { World } from "../../state/world.ts";
 
 function addRandomPerson(world: World, pick: Pick, login: string): UserId {
   const user = `u-${login}` as UserId;
@@ -61,4 +64,13 @@ test("a preview changes nothing, and names the people whom the action or the gif
     assert.deepEqual([given.done.length, given.total], [cost.people, cost.total], `seed ${seed}`);
   }
   assert.ok(reasons.size >= 4, [...reasons].join("\n"));
+});
+
+test("a box that is cut off previews as refused what only its cluster can decide", () => {
+  const { get, scan, at } = new World().reader;
+  const state = partial<StateReader>({ get, scan, at, isAlone: true });
+  const decide = () => assert.fail("nothing is decided");
+  const { execute } = startRehearsal(state, () => undefined, decide);
+  const change = { name: "change-user", by, user: "u-ann" as UserId, change: { limited: true } } as const;
+  assert.deepEqual(execute(change), { refused: "box-cut-off" });
 });
