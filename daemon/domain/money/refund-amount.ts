@@ -48,7 +48,8 @@ export function refundableOf({ charge, ending }: ChargeRows): Refundable | undef
   return { user, paid, pages, colorPages, offered: { pages: offeredPages, colorPages: offered.color } };
 }
 
-type ChargeSize = Omit<Refundable, "user">;
+type ChargeSize = Omit<Refundable, "user" | "paid"> & { readonly paid: number };
+type Line = { readonly impressions: number; readonly color: boolean; readonly amount: number };
 
 const noPages: RefundedPages = { pages: 0, colorPages: 0 };
 
@@ -111,7 +112,7 @@ export function refundedPages(
  * weighted by the charge's price lines. Offered pages are worth no money.
  */
 export function priceOfPages(
-  rows: { readonly charge?: Pick<MoneyRow, "lines"> },
+  rows: { readonly charge?: { readonly lines?: readonly Line[] } },
   whole: ChargeSize,
   pages: number,
   colorPages?: number,
@@ -135,7 +136,7 @@ export function priceOfPages(
         ? limitPages({ pages, colorPages }, all)
         : { pages, colorPages };
   const count = part?.pages ?? pages;
-  if (count >= all.pages) return paid;
+  if (count >= all.pages) return money(paid);
   if (part === undefined || weigh(all) <= 0n)
     return divideRounded(BigInt(paid) * BigInt(count), BigInt(all.pages));
   return money(Math.min(paid, divideRounded(BigInt(paid) * weigh(part), weigh(all))));

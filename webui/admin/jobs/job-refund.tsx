@@ -11,8 +11,8 @@ import { MoneyInput } from "../../shared/money-input.tsx";
 import { useWords, type Words } from "../../shared/words.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
-type Charge = Parameters<typeof priceOfPages>[1] &
-  NonNullable<Parameters<typeof priceOfPages>[0]["charge"]> & { readonly charge: string };
+type Charge = NonNullable<JobMoney["refundablePages"]> &
+  Required<Pick<JobMoney, "lines">> & { readonly paid: number };
 
 /** Formats a refund's amount and pages, omitting whichever is zero. */
 export const formatRefund = (
@@ -28,7 +28,7 @@ export const formatRefund = (
 /** Refund form. Renders nothing if no page was printed or the job was already refunded. */
 export function JobRefund({ job }: { readonly job: JobView & JobMoney }) {
   const { id, refundable: paid = 0, refundablePages: pages, lines = [] } = job;
-  return pages && <RefundForm key={pages.charge} job={id} whole={{ ...pages, paid, lines } as Charge} />;
+  return pages && <RefundForm key={pages.charge} job={id} whole={{ ...pages, paid, lines }} />;
 }
 
 /** The counts and the amount are absent until the user types them. */
