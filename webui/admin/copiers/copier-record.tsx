@@ -41,7 +41,8 @@ export function CopierRecord(props: { readonly copier: SiteCopier; readonly done
           </Allowed>
           {copier.interface === "codes" && <CopierCodes copier={copier} />}
           {copier.interface !== "none" && <CopierCounters copier={copier} />}
-          <ReloadableForm>
+          {/* A trial saves the copier too, which is no conflict. */}
+          <ReloadableForm key={JSON.stringify(copier.trial)}>
             <CopierForm copier={copier} done={props.done} />
           </ReloadableForm>
           <RecordingButton device={`copiers/${copier.name}`} />
