@@ -75,6 +75,9 @@ export function createBoxesService(parts: BoxesServiceParts): Omit<Cluster, "pre
       const former = replaces === undefined ? undefined : findNamedBox(posts, replaces);
       if (isRefusal(former)) return former;
       if (former?.id === box) return refuse("box-needed", { name: former.name });
+      // The replacement removes the old box first, and gets its vote only afterwards.
+      const needed = former && (await checkVoteSpare(parts, former.id));
+      if (needed) return needed;
       const { token, hash } = await moves.newToken();
       tokens.scheduleExpiry(hash, by);
       const outcome = await accounting.execute({

@@ -19,7 +19,7 @@ test("a box shows its gravest status, and only the serving box shows as cut off"
     [{ state: "reached", here: true }, "cut-off"],
     [{ state: "reached", here: true, shutOut: {} }, "shut-out"],
     [{ state: "removed", shutOut: {} }, "removed"],
-    [{ state: "silent" }, "unheard"],
+    [{ state: "silent" }, "silent"],
     [{ state: "silent", seenAt: 1, undrained: 1 }, "silent"],
   ] as const)
     assert.equal(boxStatusOf(box, { cutOffSince: 1 }), status);

@@ -81,7 +81,7 @@ test("a job on an unreachable box is listed with the start of the outage and adv
   await press("#");
   assert.match(
     text(),
-    /This document is on the box north, which doesn't answer\. Try again later, or print it there\./,
+    /This document is on the box north, which doesn't answer\. Print it there, or send it again\./,
   );
 });
 

@@ -192,3 +192,20 @@ for (const [voters, leads] of [
     await assert.rejects(boxes.at(old).quoin("topup", "lea", "1.00", "--reason", "cash"));
     assert.equal((await boxes.at(fresh).quoin("ledger", "verify"))["ok"], true);
   });
+
+test("a running voter is not replaced while another one is off, but the one that is off is", {
+  skip: needs("etcd"),
+  timeout: 300_000,
+}, async () => {
+  await using boxes = await startBoxes(["hosted", "hosted", "hosted"]);
+  await formCluster(controlBoxes(boxes.all), 3);
+  const [, running = "", off = ""] = boxes.all.map(({ name }) => name);
+  await boxes.cutPower(2);
+  await boxes.waitForView(
+    0,
+    (view) => view.linked && view.boxes.some(({ executor, state }) => executor && state === "reached"),
+    "two voters go on",
+  );
+  await assert.rejects(boxes.at(0).quoin("cluster", "replace", running), /while there is no answer from/);
+  assert.ok((await boxes.at(0).quoin("cluster", "replace", off))["token"]);
+});

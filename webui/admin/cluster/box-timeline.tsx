@@ -1,4 +1,5 @@
 // Timeline of the events and changes of one box, newest first.
+import { useQuery } from "@tanstack/react-query";
 import type { ClusterBoxView } from "../../../daemon/features/cluster/routes.ts";
 import type { StatusView } from "../../../daemon/features/diagnosis/routes/status.ts";
 import { useApi } from "../../shared/queries.ts";
@@ -9,6 +10,7 @@ import { Section } from "../parts/section.tsx";
 import { IconServer2 } from "@tabler/icons-react";
 import { Timeline, TimelineItem } from "../parts/timeline.tsx";
 import { describeStoredReason } from "../../../daemon/words/stored-reason.ts";
+import { clusterQuery } from "./queries.ts";
 
 interface Props {
   readonly box: ClusterBoxView | undefined;
@@ -35,9 +37,13 @@ export function BoxTimeline({ box, status }: Props) {
     enabled: usePermissions()("audit.see") && box !== undefined,
     meta: { isCostly: () => true },
   });
-  const events = [...listOwnEvents(words, { box, status }), ...(data?.entries ?? [])].sort(
-    (a, b) => b.at - a.at,
-  );
+  // A replacement has its predecessor's name, but not its history.
+  const { data: cluster } = useQuery({ ...clusterQuery, enabled: box !== undefined });
+  const isReplacement = cluster?.boxes.some(({ replacedBy }) => replacedBy === box?.id);
+  const from = (isReplacement && box?.joinedAt) || 0;
+  const until = box?.removed?.at ?? Infinity;
+  const changes = (data?.entries ?? []).filter(({ at }) => at > from && at <= until);
+  const events = [...listOwnEvents(words, { box, status }), ...changes].sort((a, b) => b.at - a.at);
   return (
     <Section title={say("box.timeline")}>
       <Timeline name={say("box.timeline")}>

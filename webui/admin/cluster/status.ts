@@ -4,7 +4,7 @@ import type { Key } from "../../../daemon/words/index.ts";
 import type { Tone } from "../../shared/theme.ts";
 import type { Words } from "../../shared/words.tsx";
 
-type BoxStatus = "reached" | "silent" | "unheard" | "removed" | "waiting" | "cut-off" | "shut-out";
+type BoxStatus = "reached" | "silent" | "removed" | "waiting" | "cut-off" | "shut-out";
 
 /**
  * Returns the status to display for a box. The status "cut off" is known only for the box that serves this
@@ -13,7 +13,6 @@ type BoxStatus = "reached" | "silent" | "unheard" | "removed" | "waiting" | "cut
 export function boxStatusOf(box: ClusterBoxView, { cutOffSince }: ClusterView): BoxStatus {
   if (box.shutOut !== undefined && box.state !== "removed") return "shut-out";
   if (box.here && cutOffSince !== undefined) return "cut-off";
-  if (box.state === "silent" && box.seenAt === undefined) return "unheard";
   return box.state === "reached" && (box.undrained ?? 0) > 0 ? "waiting" : box.state;
 }
 
@@ -23,7 +22,6 @@ const boxStatusTones: Readonly<Record<BoxStatus, Tone>> = {
   "cut-off": "cutoff",
   "shut-out": "cutoff",
   silent: "cutoff",
-  unheard: "unknown",
   removed: "unknown",
 };
 

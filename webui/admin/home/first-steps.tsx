@@ -3,6 +3,7 @@ import { Button } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useAction } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
+import { useApi } from "../../shared/queries.ts";
 import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { Count } from "../parts/marks.tsx";
@@ -22,6 +23,8 @@ export function UnfinishedSetupNotice() {
     ...firstStepsQuery,
     enabled: usePermissions()("settings.change"),
   });
+  // What a cut-off box has done is not in the ledger yet, and the steps could not be taken.
+  const isCutOff = useApi("GET /api/v1/outage").data?.since !== undefined;
   const decline = useAction((step: StepName) => setDeclined(step, true), {
     toast: (_, step) => ({
       sentence: say("first-run.declined", { step: say(`first-run.step.${step}`) }),
@@ -32,7 +35,7 @@ export function UnfinishedSetupNotice() {
     }),
   });
   const waiting = steps.filter(({ state }) => state === "waiting");
-  if (waiting.length === 0) return null;
+  if (waiting.length === 0 || isCutOff) return null;
   return (
     <section aria-label={say("first-run.title")}>
       <Section title={say("first-run.title")} beside={<Count value={waiting.length} />} isBare>

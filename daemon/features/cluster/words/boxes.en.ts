@@ -9,7 +9,6 @@ export const boxes = {
   "boxes.role": "Role",
   "boxes.state.reached": "Answers",
   "boxes.state.silent": "Doesn't answer",
-  "boxes.state.unheard": "Not seen yet",
   "boxes.exposure": "Boxes that are cut off can still spend {setAside}, and at worst {overdraft} too much.",
   "boxes.state.cut-off": "Cut off",
   "boxes.state.waiting": "Syncing",

@@ -12,7 +12,6 @@ export const boxes: Translation<typeof english> = {
   "boxes.role": "Rôle",
   "boxes.state.reached": "Répond",
   "boxes.state.silent": "Ne répond pas",
-  "boxes.state.unheard": "Pas encore vu",
   "boxes.exposure": "Les boîtiers isolés peuvent encore dépenser {setAside}, et au pire {overdraft} de trop.",
   "boxes.state.cut-off": "Isolé",
   "boxes.state.waiting": "Se synchronise",
