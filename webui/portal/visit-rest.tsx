@@ -2,7 +2,6 @@
 import { Card, Stack, Text } from "@mantine/core";
 import { useApiAction } from "../shared/actions.ts";
 import { ActionButton } from "../shared/buttons.tsx";
-import { useApi } from "../shared/queries.ts";
 import { ProblemNotice } from "../shared/states.tsx";
 import { useWords } from "../shared/words.tsx";
 
@@ -15,9 +14,6 @@ interface Props {
 export function LeftoverCredit({ credit, isAside = false }: Props) {
   const { say, money } = useWords();
   const createVoucher = useApiAction("POST /api/v1/me/visit/voucher", {});
-  const { ways = [], payments = [] } = useApi("GET /api/v1/me/payments").data ?? {};
-  const goesBack =
-    payments.some(({ state }) => state === "paid") && ways.length > 0 && ways.every(({ refunds }) => refunds);
   if (credit === 0 && !createVoucher.data)
     return isAside ? null : <Text ta="center">{say("visit.hint")}</Text>;
   return (
@@ -34,12 +30,7 @@ export function LeftoverCredit({ credit, isAside = false }: Props) {
         ) : (
           <>
             <Text>{say("visit.left", { amount: money(credit) })}</Text>
-            {goesBack && <Text size="sm">{say("visit.rest.card")}</Text>}
-            <ActionButton
-              action={createVoucher}
-              variant={isAside || goesBack ? "default" : "filled"}
-              size="md"
-            >
+            <ActionButton action={createVoucher} variant={isAside ? "default" : "filled"} size="md">
               {say("visit.left.keep")}
             </ActionButton>
           </>

@@ -119,7 +119,8 @@ const maxConcurrentRequests = 8;
 const recheckEndedMs = 3 * dayMs;
 /** After this many refunds that the provider did not carry out, a rest is left to the desk. */
 const maxFailedRefunds = 3;
-const maxPaymentsOfVisit = 20;
+/** By then, no request for a refund is still on its way. */
+const refundMs = 5 * minuteMs;
 const dailyMs = 20 * hourMs;
 /**
  * If the provider still fails to give an open payment's status this long after the payment's deadline, the
@@ -170,7 +171,7 @@ export class OnlinePayments {
     const tasks = [
       runEvery(pollIntervalMs, "work off payment notifications", () => this.workOff(), this.#parts),
       runEvery(pollIntervalMs, "ask payment providers", () => this.pollDuePayments(), this.#parts),
-      runEvery(5 * minuteMs, "refund the rests of visits", () => this.refundRests(), this.#parts),
+      runEvery(refundMs, "refund the rests of visits", () => this.refundRests(), this.#parts),
       runEvery(hourMs, "review payments", () => this.review(), this.#parts),
     ];
     const stop = async (): Promise<void> => {
@@ -274,36 +275,38 @@ export class OnlinePayments {
     return provider?.refund !== undefined && accounting.query({ name: "level" }) >= spendableChangeFrom;
   }
 
-  /** Refunds what ended visits have left of their payments, the latest payment first. */
+  /** Refunds what ended visits have left of their payments, and checks the last hour's refunds. */
   async refundRests(): Promise<void> {
-    const { accounting } = this.#parts;
+    const { accounting, clock } = this.#parts;
     if (this.#isObserver()) return;
-    const restOf = (user: UserId): number => accounting.query({ name: "user-credit", user })?.own ?? 0;
     for await (const user of inTurns(accounting.query({ name: "visitor-ids" }))) {
       if (this.#isStopped) return;
-      if (!accounting.query({ name: "user", id: user })?.closed || restOf(user) <= 0) continue;
-      for (const payment of this.records.listOf(user, maxPaymentsOfVisit))
-        await this.#refundRest(payment, restOf(user));
+      if (!accounting.query({ name: "user", id: user })?.closed) continue;
+      for (const payment of accounting.query({ name: "payments", user })) {
+        const age = clock.now() - (payment.reversedAt ?? 0);
+        if (payment.reversed && age >= refundMs && age < hourMs)
+          await this.#bookkeeper.refreshPayment(payment);
+        else await this.#refundRest(payment, accounting.query({ name: "user-credit", user })?.own ?? 0);
+      }
     }
   }
 
   async #refundRest(payment: Payment, rest: number): Promise<void> {
     const { id, contract, state, mode, reference, reversed = 0, reinstatements = 0 } = payment;
     const isRefundable = state === "paid" && mode === "live" && reinstatements < maxFailedRefunds;
-    if (!isRefundable || !reference || !this.refunds(contract)) return;
+    if (rest <= 0 || !isRefundable || !reference || !this.refunds(contract)) return;
     const open = this.#openContract(contract);
     if (isRefusal(open)) return;
     const most = Math.min(rest, payment.amount - reversed);
     const amount = money(most - (most % open.provider.step(this.#parts.config.currency, mode)));
     if (amount <= 0) return;
     const refusal = await this.#bookkeeper.refund(payment, amount, (total) =>
-      this.#call(
-        contract,
-        async () => void (await open.provider.refund?.(this.#tools, open.account, { id, reference }, total)),
-      ),
+      this.#call(contract, async ({ provider, account }) => {
+        await provider.refund?.(this.#tools, account, { id, reference }, total);
+        return undefined;
+      }),
     );
-    if (refusal)
-      this.#parts.log.warn("a visitor's rest was not refunded", { payment: id, refused: refusal.refused });
+    if (refusal) this.#parts.log.warn("a rest was not refunded", { payment: id, refused: refusal.refused });
   }
 
   /** Checks whether providers have reversed credited payments, and cleans up old records. */

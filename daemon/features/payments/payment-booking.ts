@@ -100,8 +100,8 @@ export class Bookkeeper {
   }
 
   /**
-   * Sends a part of a payment back. It is debited first, so that it cannot also become a voucher. If the provider does
-   * not refund it, its report gives the credit back: now, or at the payment's next review.
+   * Sends a part of a payment back. It is debited first, so that it cannot also become a voucher. Only a refusal
+   * gives the credit back at once: a request without an answer may still be carried out.
    */
   async refund(payment: Payment, amount: Money, askProvider: (total: Money) => RecordResult): RecordResult {
     const { accounting, fetchReport } = this.#parts;
@@ -122,7 +122,7 @@ export class Bookkeeper {
     });
     if (isRefusal(debit)) return debit;
     const refusal = await askProvider(total);
-    if (refusal) await this.refreshPayment({ ...payment, reversed: total });
+    if (refusal?.refused === "payment-refused") await this.refreshPayment({ ...payment, reversed: total });
     return refusal;
   }
 

@@ -15,15 +15,13 @@ import { deriveLeftoverVoucherCode, findVoucher, voucherIndex } from "../voucher
 /** More than a visit can have, at one row for each coin and each run of copies. */
 export const maxVisitRows = 10_000;
 
-/** Says whether a visitor's credit still holds money of a prepaid card, which counts as spent first. */
-function holdsPrepaid({ accounting, books }: Core, user: UserId): boolean {
-  const rows = books.statement(userAccount(user), { limit: maxVisitRows });
-  const cards = rows.filter(
-    ({ voucher, grants }) => voucher !== undefined && !isChangeBatch(voucher) && !grants,
-  );
-  const paid = rows.filter((row) => row.kind === "top-up" && !cards.includes(row));
-  const own = accounting.query({ name: "user-credit", user })?.own ?? 0;
-  return cards.length > 0 && own > totalAmount(paid.flatMap(({ legs }) => legs[0] ?? []));
+/** Sums what a visitor has paid in and not yet got back, apart from prepaid cards and granted credit. */
+function sumPaid({ books }: Core, user: UserId): Money {
+  const rows = books
+    .statement(userAccount(user), { limit: maxVisitRows })
+    .filter(({ kind, grants }) => (kind === "top-up" || kind === "adjustment") && !grants)
+    .filter(({ voucher }) => voucher === undefined || isChangeBatch(voucher));
+  return totalAmount(rows.flatMap(({ legs }) => legs[0] ?? [])) as Money;
 }
 
 /** Converts a visitor's remaining credit into a voucher. A month has one batch for change, and one for prepaid rests. */
@@ -36,10 +34,13 @@ export async function giveRestAsVoucher(
   const { accounting, secrets, clock, zone, config } = core;
   const { language } = config;
   const [month] = dateAt(clock.now(), zone).split(/-\d\d$/);
-  // A retried request with the same idempotency key gets the same voucher code, in the same batch.
+  // A retried request with the same idempotency key gets the same voucher.
   const code = deriveLeftoverVoucherCode(core, id);
   const given = findVoucher(core, code);
-  const isPrepaid = given ? !isChangeBatch(given.batch.id) : holdsPrepaid(core, user);
+  if (given) return { code: formatVoucherCode(code), amount: given.voucher.amount };
+  // Prepaid cards count as spent first.
+  const paid = sumPaid(core, user);
+  const isPrepaid = (accounting.query({ name: "user-credit", user })?.own ?? 0) > paid;
   const batch = {
     id: `${visitBatchPrefix}${month}${isPrepaid ? prepaidBatchSuffix : ""}`,
     title: say(language, isPrepaid ? "visit.left.batch.prepaid" : "visit.left.batch", { month: month ?? "" }),
@@ -51,6 +52,7 @@ export async function giveRestAsVoucher(
     user,
     batch,
     voucher: voucherIndex(secrets, code),
+    ...(isPrepaid ? {} : { atMost: paid }),
   });
   return isRefusal(outcome) ? outcome : { code: formatVoucherCode(code), amount: outcome.amount };
 }

@@ -60,7 +60,10 @@ export async function takeVoucher(
   // The money passes through a visit, whose id follows from the request, so that a repeat is the same command.
   const hash = createHash("sha256").update(id).digest("hex");
   const user = hash.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, "$1-$2-$3-$4-$5") as UserId;
-  const visitor = await visits.beginAtCopier(user, chooseLanguage(context));
+  const visitor =
+    accounting.query({ name: "user", id: user }) ??
+    refuseIfSpent(found.voucher, found.batch, context.clock.now()) ??
+    (await visits.beginAtCopier(user, chooseLanguage(context)));
   if (isRefusal(visitor) && visitor.refused !== "already-exists") return visitor;
   const payOut = { till, user, amount, reason: found.batch.title, voucher: voucherIndex(secrets, code) };
   const paid = await accounting.execute({ name: "pay-out-cash", by, id, ...payOut });

@@ -76,7 +76,8 @@ async function callApi(
   if (status === 200) return answer;
   const error = asJsonObject(answer["error"]);
   const message = asJsonString(error["message"]) || `HTTP ${status}`;
-  throw isRetryableStatus(status)
+  // 409: a request with the same key is still running.
+  throw isRetryableStatus(status) || status === 409
     ? new Error(message)
     : new ProviderRefused(message, asJsonString(error["code"]));
 }

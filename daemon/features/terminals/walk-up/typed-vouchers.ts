@@ -1,12 +1,11 @@
 // Finds and redeems the vouchers for change that are typed at a terminal.
 import type { Core } from "../../../core.ts";
 import type { CommandId, TerminalName, UserId } from "../../../domain/ids.ts";
-import type { Money } from "../../../domain/money/money.ts";
+import { type Money, money } from "../../../domain/money/money.ts";
 import { tillOf } from "../../../domain/money/till.ts";
 import { isDigitCode } from "../../../domain/money/voucher-code.ts";
 import { isChangeBatch, refuseIfSpent } from "../../../domain/money/voucher.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
-import { totalAmount } from "../../../domain/sum.ts";
 import { uuidv7 } from "../../../runtime/random.ts";
 import type { SignIn } from "../../sign-in/index.ts";
 import type { PaymentDevices } from "../../tills/index.ts";
@@ -40,7 +39,7 @@ export async function redeemVouchers(
   user: UserId,
   codes: readonly string[],
 ): Promise<Money | Refusal> {
-  const taken: { amount: Money }[] = [];
+  let sum = 0;
   let refusal: Refusal | undefined;
   for (const code of codes) {
     const outcome = await accounting.execute({
@@ -52,7 +51,7 @@ export async function redeemVouchers(
       changeAt: tillOf(terminal),
     });
     if (isRefusal(outcome)) refusal = outcome;
-    else taken.push(outcome);
+    else sum += outcome.amount;
   }
-  return refusal && taken.length === 0 ? refusal : (totalAmount(taken) as Money);
+  return refusal && sum === 0 ? refusal : money(sum);
 }

@@ -1,7 +1,7 @@
 // Tests that what a visitor leaves of an online payment goes back to their card, once.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { startStripe } from "../../../../daemon/demo/payments/stripe-server.ts";
+import { StripeApi, startStripe } from "../../../../daemon/demo/payments/stripe-server.ts";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
@@ -60,6 +60,29 @@ test("a refund that the provider refuses stays credit, and is tried three times"
   assert.deepEqual([refunded(), left()], [[], 1_550]);
   assert.equal(box.world.rows.filter((row) => "means" in row && row.means === "reversal").length, 6);
 });
+
+for (const status of [409, 500])
+  test(`a refund that is answered ${status} stays debited until the provider's report decides`, async (t) => {
+    const { boxes, refunded, left, end, wait } = await payAsVisitor(t);
+    end();
+    const { answer } = StripeApi.prototype;
+    const unsure = t.mock.method(
+      StripeApi.prototype,
+      "answer",
+      function (this: StripeApi, ...asked: Parameters<StripeApi["answer"]>) {
+        return asked[0].method === "POST" ? { status, body: "{}" } : answer.apply(this, asked);
+      },
+    );
+    await boxes[0].refundRests();
+    unsure.mock.restore();
+    await boxes[1].refundRests();
+    assert.deepEqual([refunded(), left()], [[], 50]);
+    wait(5 * 60_000);
+    await boxes[1].refundRests();
+    assert.deepEqual([refunded(), left()], [[], 1_550]);
+    await boxes[1].refundRests();
+    assert.deepEqual([refunded(), left()], [[15], 50]);
+  });
 
 test("a rest that becomes a voucher while the provider is asked is not refunded too", async (t) => {
   const { boxes, refunded, left, end, box, open } = await payAsVisitor(t);

@@ -37,16 +37,22 @@ async function startDesks() {
     find: async (code: string) => (await send(carl, `GET tills/north/people?search=${code}`)).voucher,
     cash: async () =>
       (await send(carl, "GET tills")).tills.map(({ held }: { held: { cash: number } }) => held.cash),
-    /** Returns the voucher that a visitor gets for a voucher of theirs, or else for 1.20 paid at the desk. */
-    async leaveRest(code?: string): Promise<string> {
+    /** Returns the last voucher of a visitor who exchanges these one by one, or else pays 1.20 at the desk. */
+    async leaveRest(...codes: string[]): Promise<string> {
       const begun = await requestApi({ url: it.api.addresses.http }, "POST", "/api/v1/visits", { body: {} });
       const visitor = {
         url: it.api.addresses.http,
         headers: { cookie: cookieOf(begun), "quoin-csrf": begun.json.csrf },
       };
-      if (code) await send(visitor, "POST me/vouchers", { code });
-      else await send(carl, "POST tills/north/payments", { login: begun.json.login, amount: 12_000 });
-      return (await send(visitor, "POST me/visit/voucher", {})).code;
+      const takeRest = async (): Promise<string> => (await send(visitor, "POST me/visit/voucher", {})).code;
+      let rest: string | undefined;
+      for (const code of codes) {
+        await send(visitor, "POST me/vouchers", { code });
+        rest = await takeRest();
+      }
+      if (rest) return rest;
+      await send(carl, "POST tills/north/payments", { login: begun.json.login, amount: 12_000 });
+      return takeRest();
     },
     [Symbol.asyncDispose]: () => it[Symbol.asyncDispose](),
   };
@@ -66,6 +72,7 @@ test("change is paid once although two desks and a repeated request ask, and lea
     ["south-1", "voucher-used", "used"],
   );
   assert.deepEqual(await cash(), [212_000, 188_000]);
+  assert.equal(it.box.deps.accounting.query({ name: "visitor-ids" }).length, 2);
   const rows = it.box.world.rows.filter(isMoneyRow).filter(({ login }) => login.startsWith("visit-"));
   assert.deepEqual(
     rows.map((row) => [row.legs[0]?.amount, totalAmount(listVat(row))]),
@@ -110,12 +117,20 @@ test("a sold or given voucher is not paid out, nor is the voucher that a visitor
   const { it, send, carl, find, leaveRest } = desks;
   const make = async (creditAs: string): Promise<string[]> =>
     (await send(it.socket, "POST vouchers", { title: "Cards", amount: 50_000, count: 2, creditAs })).codes;
-  const [[sold = "", exchanged], [given = ""]] = [await make("taken"), await make("offered")];
+  const [[sold = "", exchanged = ""], [given = ""]] = [await make("taken"), await make("offered")];
   for (const code of [sold, given, await leaveRest(await leaveRest(exchanged))]) {
     assert.equal((await find(code)).state, "prepaid");
     assert.equal((await send(carl, "POST tills/north/vouchers", { code })).code, "voucher-not-here");
   }
   assert.deepEqual(await desks.cash(), [200_000, 200_000]);
+});
+
+test("change that a visitor has already got back does not make change of a sold card", async () => {
+  await using desks = await startDesks();
+  const { it, send, find, leaveRest } = desks;
+  const { codes } = await send(it.socket, "POST vouchers", { title: "Cards", amount: 10_000, count: 1 });
+  assert.equal((await find(await leaveRest(await leaveRest()))).state, "change");
+  assert.equal((await find(await leaveRest(await leaveRest(), codes[0]))).state, "prepaid");
 });
 
 test("change from before an upgrade keeps its letters, and is paid once every box can", async () => {
