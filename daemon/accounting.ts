@@ -217,11 +217,13 @@ export class BoxAccounting implements Accounting {
     const { replica, booked = replica, decide } = this.#deps;
     assert(decide !== undefined, "a box that rehearses can decide");
     const rehearsal = startRehearsal(this.#reader, (key) => booked.get(key), decide);
+    // Commands that are sent together get one turn of the event loop each.
+    let turn = Promise.resolve();
     return {
       execute: async <N extends CommandName>(command: Command<N>) => {
-        const outcome = rehearsal.execute(command as Command, browserToken);
-        await yieldToEventLoop();
-        return outcome as Outcome<N>;
+        turn = turn.then(yieldToEventLoop);
+        await turn;
+        return rehearsal.execute(command as Command, browserToken) as Outcome<N>;
       },
       query: (query) => answerQuery(query, rehearsal.reader),
       rehearse: () => this.rehearse(browserToken),

@@ -10,12 +10,12 @@ import type { PlannedYear } from "./school-year.ts";
 import type { ImportRecord } from "./undo-records.ts";
 import type { PersonRow } from "./user-import-plan.ts";
 
-/** `increase` is the net change of all balances. Debts in the list must not hide the credit that it gives. */
-async function measurePlan(
+/** `granted` is the year's free credit. Debts in the list must not hide the credit that it gives. */
+export async function measureImport(
   core: Core,
   { plan, credit }: PlannedImport,
-  increase: number,
-): Promise<Omit<ActSize, "kind">> {
+  granted = 0,
+): Promise<ActSize> {
   const due = credit?.due ?? [];
   const debts = -sumMoney(due.map(({ amount }) => Math.min(0, amount)));
   const changes = [
@@ -24,8 +24,9 @@ async function measurePlan(
   ];
   const needsProof = debts > maxWithoutProof || plan.changed.some(({ user, to }) => changesSignIn(user, to));
   return {
+    kind: "import",
     people: new Set([...changes.map(({ after }) => after), ...due].map(({ login }) => login)).size,
-    ...(await measureGifts(core, changes, [increase + debts])),
+    ...(await measureGifts(core, changes, [(credit?.sums.booked ?? 0) + debts + granted])),
     ...(needsProof ? { needsProof } : {}),
   };
 }
@@ -36,14 +37,9 @@ const changesSignIn = (user: User, { email, logins = [], cards, code, pin }: Per
   (email !== undefined && email !== user.email) ||
   logins.some((login) => !user.logins?.includes(login));
 
-export async function measureImport(core: Core, planned: PlannedImport): Promise<ActSize> {
-  return { kind: "import", ...(await measurePlan(core, planned, planned.credit?.sums.booked ?? 0)) };
-}
-
-/** `granted` is the sum of the year's free credit. */
 export async function measureSchoolYear(core: Core, planned: PlannedYear, granted: number): Promise<ActSize> {
-  const size = await measurePlan(core, planned, (planned.credit?.sums.booked ?? 0) + granted);
-  return { kind: "school-year", ...size, people: size.people + planned.leavers.length };
+  const size = await measureImport(core, planned, granted);
+  return { ...size, kind: "school-year", people: size.people + planned.leavers.length };
 }
 
 /** Measures what undoing an import gives back: imported debts, former groups and unlimited credit. */

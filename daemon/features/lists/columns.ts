@@ -40,32 +40,22 @@ export interface ImportedList extends ImportTable<ImportField> {
 }
 
 /** The recognised headers of each field, normalised to lower case without accents, spaces or punctuation. */
-const headersByField: Readonly<Record<SyncedField, readonly string[]>> = {
+const headersByField: Readonly<Record<SyncedField, string>> = {
   login:
-    "login identifiant utilisateur nomutilisateur nomdutilisateur username user userid uid compte samaccountname logon identifiantreseau".split(
-      " ",
-    ),
-  name: "nomcomplet nometprenom nomprenom prenomnom fullname displayname nomaffiche".split(" "),
-  firstName: "prenom firstname givenname prenomusuel".split(" "),
-  lastName: "nom nomdefamille lastname surname familyname sn nomusuel name".split(" "),
-  card: "carte card badge numerocarte numerodecarte nocarte ncarte cardnumber cardid carte1 carte2 numerocarte1 numerocarte2 secondcard primarycardnumber secondarycardnumber cardidnumber primarycardidnumber secondarycardidnumber".split(
-    " ",
-  ),
-  code: "code codeimpression codedimpression printcode".split(" "),
-  pin: "pin codepin pincode codepincarte codepindelacarte codepindecarte cardpin cardpincode numeropin cardidpin".split(
-    " ",
-  ),
+    "login identifiant utilisateur nomutilisateur nomdutilisateur username user userid uid compte samaccountname logon identifiantreseau",
+  name: "nomcomplet nometprenom nomprenom prenomnom fullname displayname nomaffiche",
+  firstName: "prenom firstname givenname prenomusuel",
+  lastName: "nom nomdefamille lastname surname familyname sn nomusuel name",
+  card: "carte card badge numerocarte numerodecarte nocarte ncarte cardnumber cardid carte1 carte2 numerocarte1 numerocarte2 secondcard primarycardnumber secondarycardnumber cardidnumber primarycardidnumber secondarycardidnumber",
+  code: "code codeimpression codedimpression printcode",
+  pin: "pin codepin pincode codepincarte codepindelacarte codepindecarte cardpin cardpincode numeropin cardidpin",
   credit:
-    "credit solde balance creditinitial creditrestant accountbalance openingbalance montant amount amountpaid montantpaye montantverse versement somme creditbalance soldeactuel currentbalance".split(
-      " ",
-    ),
-  limited: "limite limited restricted restrictedstatus compteLimite quota".toLowerCase().split(" "),
-  id: "matricule ine numeroetudiant numetudiant numerodetudiant studentid employeeid studentnumber staffnumber".split(
-    " ",
-  ),
-  logins: "loginassocie loginsassocies alias aliases usernamealias secondlogin autreidentifiant".split(" "),
-  release: "liberationdesimpressions liberation release releasemode".split(" "),
-  ...mapFields(personFieldNames, (name) => personFields[name].heads.split(" ")),
+    "credit solde balance creditinitial creditrestant accountbalance openingbalance montant amount amountpaid montantpaye montantverse versement somme creditbalance soldeactuel currentbalance",
+  limited: "limite limited restricted restrictedstatus comptelimite quota",
+  id: "matricule ine numeroetudiant numetudiant numerodetudiant studentid employeeid studentnumber staffnumber",
+  logins: "loginassocie loginsassocies alias aliases usernamealias secondlogin autreidentifiant",
+  release: "liberationdesimpressions liberation release releasemode",
+  ...mapFields(personFieldNames, (name) => personFields[name].heads),
 };
 
 export const maxListedNameLength = 64;
@@ -168,7 +158,7 @@ const endFields: ReadonlySet<ImportField | undefined> = new Set(["lastDay", "act
 
 function findCommonField(head: string, currency: string): ImportField | undefined {
   const name = normalizeAmountHeader(head, currency);
-  return syncedFields.find((field) => headersByField[field].includes(name));
+  return syncedFields.find((field) => ` ${headersByField[field]} `.includes(` ${name} `));
 }
 
 const findField = (head: string, currency: string): ImportField | undefined =>
@@ -184,6 +174,7 @@ function findHeader(rows: readonly SheetRow[], { currency, from }: ListChoices):
   for (const [at, row] of rows.slice(0, maxCoverRows).entries()) {
     if (isPapercutRow(row) || row.cells.some((cell) => mailAddress.test(cell))) continue;
     const common = row.cells.flatMap((cell) => findCommonField(cell, currency) ?? []);
+    if (at === 0 && common.includes("card") && rows.every(({ cells }) => cells.length < 2)) return at;
     const isEarly = at < maxHeaderSearchRows;
     if (isEarly && common.includes("login") && common.length > 1) return at;
     // A word that the next row has in the same column is a value, such as "élève" or "actif".

@@ -4,7 +4,7 @@ import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
-import { sumBy, totalAmount } from "../../domain/sum.ts";
+import { totalAmount } from "../../domain/sum.ts";
 import { flatMapInTurns, inTurns } from "../../runtime/event-loop.ts";
 import { type CreditTerms, undoCredit } from "../credit/index.ts";
 import { type BookedCredit, isListBooking } from "./booked-lists.ts";
@@ -79,8 +79,8 @@ export async function bookCreditSteps(
   const sums = completeSums({
     ...plan.sums,
     before,
-    booked: sumBy(due, ({ amount }) => amount),
-    already: plan.sums.already + sumBy(already.slice(plan.already.length), ({ amount }) => amount),
+    booked: totalAmount(due),
+    already: plan.sums.already + totalAmount(already.slice(plan.already.length)),
   });
   return { sums, due: due.sort((a, b) => a.row - b.row), already, refused, overlap: plan.overlap };
 }

@@ -98,15 +98,11 @@ export const handlers: Handlers<typeof routes, ListsContext> = {
       else if (isRefusal(refusal)) refused.push({ row, why: "no-price", what: name, refusal });
       else prices.push(price);
     }
+    refused.sort((a, b) => a.row - b.row);
     return {
       columns: [...table.columns],
       prices,
-      refused: describeRefusedRows(
-        language,
-        "import.price",
-        refused.sort((a, b) => a.row - b.row),
-        context,
-      ),
+      refused: describeRefusedRows(language, "import.price", refused, context),
       ...describeUnused(language, findUnused(sheet, [table])),
     };
   },

@@ -59,8 +59,6 @@ export async function bookDifference(
     const refusal = await bookCredit(accounting, terms, booking);
     return isRefusal(refusal) ? { booked: 0, refusal } : { booked: amount };
   }
-  if (accounting.query({ name: "level" }) < partialReversalsFrom)
-    return { booked: 0, refusal: refuse("upgrade-under-way") };
   let [series, next] = splitBookingId(first);
   let booked = 0;
   // What later bookings have taken back, and is not yet set against an earlier one.
@@ -70,6 +68,8 @@ export async function bookDifference(
     const part = { before: taken, amount: money(Math.min(whole - taken, booked - amount)) };
     taken = Math.max(0, taken - whole);
     if (part.amount <= 0) continue;
+    if (!grant && accounting.query({ name: "level" }) < partialReversalsFrom)
+      return { booked, refusal: refuse("upgrade-under-way") };
     const common = { by, user, reason, id: `${series}${next++}` as CommandId };
     const refusal = await (grant
       ? accounting.execute({ name: "take-back-grant", ...common, ...grant, amount: part.amount })

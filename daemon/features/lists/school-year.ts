@@ -49,7 +49,9 @@ export interface YearSums {
   readonly credit: number;
 }
 
-interface YearCounts {
+interface YearResult extends ImportResult {
+  /** Those whose end was set. */
+  readonly leavers: readonly User[];
   readonly granted: number;
   readonly before: YearSums;
   readonly after: YearSums;
@@ -59,9 +61,6 @@ export interface PlannedYear extends PlannedImport {
   readonly members: readonly User[];
   readonly leavers: readonly User[];
 }
-
-/** `leavers` are those whose end was set. */
-export type YearResult = ImportResult & YearCounts & Pick<PlannedYear, "leavers">;
 
 interface SchoolYearDeps extends CreditImportDeps, Pick<Core, "scope"> {
   readonly importer: Pick<PeopleImporter, "findRecord" | "plan" | "carryOut" | "undo" | "within">;

@@ -4,6 +4,7 @@
 import { defined } from "../../domain/defined.ts";
 import { type Money, money } from "../../domain/money/money.ts";
 import {
+  isTotalLabel,
   normalizeAmountHeader,
   normalizeHeader,
   parseAmountCell,
@@ -103,18 +104,21 @@ export function readStatement(
   if (!heads) return undefined;
   const fields = mapHeaders(heads, currency);
   for (const { cells } of sheetRows) {
-    const place = cells.findIndex((cell) => paymentIdPattern.test(cell));
-    if (place >= 0 && place < heads.length) fields[place] ??= "payment";
+    const at = cells.findIndex((cell) => paymentIdPattern.test(cell));
+    if (at >= 0 && at < heads.length) fields[at] ??= "payment";
   }
   const table = buildImportTable(sheetRows, { rules, headAt, fields });
+  const place = fields.indexOf("amount");
+  const isPayment = ({ cells }: SheetRow): boolean =>
+    /\d/.test(cells[place] ?? "") && !cells.some(isTotalLabel);
   const {
     ours = [],
     others = [],
     remarks = [],
   } = Object.groupBy(table.rows, (row) =>
-    findPaymentId(row) ? "ours" : row.cells[fields.indexOf("amount")] ? "others" : "remarks",
+    findPaymentId(row) ? "ours" : isPayment(row) ? "others" : "remarks",
   );
-  const inCents = isInCents(ours, heads, fields.indexOf("amount"), context);
+  const inCents = isInCents(ours, heads, place, context);
   const lines = new Map<string, StatementLine>();
   const refused: RefusedCell<StatementProblem>[] = others.flatMap(
     (row) => listDamagedCells(table, row).find(({ field }) => field === "payment") ?? [],

@@ -45,6 +45,8 @@ const toQuery = ({ group, leave, amount, until = "", pages }: SchoolYearOptions)
   ...(pages ? { pages: String(pages) } : {}),
 });
 
+const withoutCredit = ({ creditAs, creditUntil, name, ...reading }: ReadingQuery): ReadingQuery => reading;
+
 interface ChoiceFieldsProps {
   readonly choices: SchoolYearOptions;
   readonly updateChoices: (part: Partial<SchoolYearOptions>) => void;
@@ -104,6 +106,7 @@ export function SchoolYearPage() {
   };
   const updateChoices = (part: Partial<SchoolYearOptions>): void => {
     form.setValues(part);
+    setReading(withoutCredit);
     setShown(undefined);
     preview.reset();
   };
@@ -182,13 +185,12 @@ interface ChangesPreviewProps {
 
 function ChangesPreview({ list, query, year, preview, change, isCurrent }: ChangesPreviewProps) {
   const { say, count } = useWords();
-  const form = useFields({ choice: {} as CreditChoice });
-  const { choice } = form.values;
-  const [credit] = useDebouncedValue(JSON.stringify(toCreditQuery(choice)), 300);
-  const reread = ({ name: _name, creditUntil: _until, ...next }: ReadingQuery): void =>
-    change({ ...next, ...JSON.parse(credit) });
+  const [choice, setChoice] = useState<CreditChoice>({});
+  const wanted = JSON.stringify(toCreditQuery(choice));
+  const [credit] = useDebouncedValue(wanted, 300);
+  const reread = (next: ReadingQuery): void => change({ ...withoutCredit(next), ...JSON.parse(credit) });
   useDidUpdate(() => reread(query), [credit]);
-  const isReady = isCurrent && credit === JSON.stringify(toCreditQuery(choice));
+  const isReady = isCurrent && credit === wanted;
   const begin = useAction(() => uploadList("POST /api/v1/school-year", list, { ...query, ...year }));
   const undo = useApiAction("DELETE /api/v1/imports/{import}", (id: string) => ({ params: { import: id } }));
   const { before, after, refused } = begin.data ?? preview;
@@ -211,7 +213,7 @@ function ChangesPreview({ list, query, year, preview, change, isCurrent }: Chang
       )}
       <RefusedRows rows={refused} count={Math.max(preview.refusedInAll, refused.length)} />
       <ApprovalNotice {...preview} />
-      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={form.set("choice")} />}
+      {preview.credit && !begin.data && <ListedCreditInput choice={choice} change={setChoice} />}
       {isComplete(choice) && <CreditSums answer={begin.data ?? preview} isDone={begin.isSuccess} />}
       <Group>
         {begin.data ? (

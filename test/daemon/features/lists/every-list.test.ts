@@ -102,6 +102,16 @@ test("plain headings are understood, and an empty cell is not quoted", async (t)
   assert.match(statement.json.refused[0].why, /^A cell is empty/);
 });
 
+test("cards alone are no logins, and a statement's units and total are no payments", async (t) => {
+  const { send } = await startListBox(t);
+  const cards = (await send("imports/preview", "card\n04A1B2C3\n04A1B2C4")).json;
+  assert.deepEqual([cards.needsColumns, cards.added], [true, 0]);
+  const lines = ["Reference;Amount", ";EUR", `QN${"1".repeat(26)};5.00`, "other;1.00", "Total;6.00"];
+  const { json } = await send("payment-contracts/cards/statement", lines.join("\n"));
+  assert.deepEqual([json.lines, json.others], [1, 1]);
+  assert.match(json.unused.join(), /2.*5/);
+});
+
 test("doubled columns, repeated headers, split counters and rows without a key are named", async (t) => {
   const { send } = await startListBox(t);
   const read = async (route: string, ...lines: readonly string[]) =>

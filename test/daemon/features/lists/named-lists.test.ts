@@ -5,6 +5,8 @@ import { hashUserIdentifiers } from "../../../../daemon/books/erased-people.ts";
 import type { CommandId, UserId } from "../../../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../../../daemon/domain/money/ledger.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
+import { listVat } from "../../../../daemon/domain/money/vat.ts";
+import { totalAmount } from "../../../../daemon/domain/sum.ts";
 import type { ImportPreview } from "../../../../daemon/features/lists/routes/imports.ts";
 import { type ServedBox, startTestApi } from "../../http/api-fixture.ts";
 import { ask, must, startWithTwoAdministrators } from "../../http/safeguards-fixture.ts";
@@ -52,6 +54,36 @@ for (const [origin, account] of [
     assert.deepEqual([...new Set(accounts)], [account]);
     assert.deepEqual(it.box.world.breaches(), []);
   });
+
+test("a payment that is taken back in parts returns all its VAT, at the rate of its day", async () => {
+  await using it = await startTestApi();
+  const { world } = it.box;
+  const readVat = (): number => totalAmount(world.rows.filter(isMoneyRow).flatMap(listVat));
+  world.must({ name: "set-vat", by, vat: { due: "payment", permille: 200 } });
+  await send(it, "lea;12");
+  world.must({ name: "set-vat", by, vat: { due: "payment", permille: 100 } });
+  await send(it, "lea;23");
+  assert.equal(readVat(), 3 * euro);
+  await send(it, "lea;6");
+  assert.equal(readVat(), euro);
+  for (const amount of ["4.99", "0.01", "0"]) await send(it, `lea;${amount}`);
+  assert.deepEqual([readVat(), await readBalances(it, ["lea"]), world.breaches()], [0, [0], []]);
+});
+
+test("beside older boxes a gift is taken back, and a payment stays", async (t) => {
+  await using it = await startTestApi();
+  const gifts = "creditAs=offered&name=Prizes";
+  await send(it, "lea;7");
+  await send(it, "paul;8", gifts);
+  const { accounting } = it.box.deps;
+  const answer = accounting.query.bind(accounting);
+  t.mock.method(accounting, "query", (query: Parameters<typeof answer>[0]) =>
+    query.name === "level" ? 4 : answer(query),
+  );
+  await must(it.web, `POST /imports?${march}`, withHeader("lea;5"));
+  await must(it.web, `POST /imports?${gifts}`, withHeader("paul;5"));
+  assert.deepEqual(await readBalances(it), [7, 5]);
+});
 
 test("two equal payments on different days are booked, and a row that stands twice is refused", async () => {
   await using it = await startTestApi();
