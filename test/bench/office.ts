@@ -56,7 +56,7 @@ export async function runBenchmarks(): Promise<Figure[]> {
   const [box, printer] = await Promise.all([startBoxProcess({ config: roomyConfig }), startFakePrinter()]);
   try {
     await furnishBox(box, printer.uri);
-    const results: Round[] = [];
+    const held = [];
     for (const [kind, [name, text]] of Object.entries(sources)) {
       await writeFile(join(folder, name), text);
       await runLibreOffice(folder, name, kind);
@@ -67,10 +67,20 @@ export async function runBenchmarks(): Promise<Figure[]> {
           () => readTicks(process.pid, "children") * tickMs,
           () => runLibreOffice(folder, file, "pdf"),
         );
-        const { priced, released } = await print(box, printer, document);
-        const pdf = await print(box, printer, printer.documents.at(-1) ?? assert.fail());
-        results.push({ alone, priced, released, releasedPdf: pdf.released });
+        const title = `${kind} ${round}`;
+        const office = await price(box, document, title);
+        const pdf = await price(box, await readFile(join(folder, name.replace(/\w+$/, "pdf"))), title);
+        held.push({ alone, office, pdf });
       }
+    }
+    // The releases come last, so that none meets the end of a conversion.
+    const results: Round[] = [];
+    for (const [index, { alone, office, pdf }] of held.entries()) {
+      const isOfficeFirst = index % 2 === 0;
+      const first = await release(box, printer, isOfficeFirst ? office.job : pdf.job);
+      const second = await release(box, printer, isOfficeFirst ? pdf.job : office.job);
+      const [released, releasedPdf] = isOfficeFirst ? [first, second] : [second, first];
+      results.push({ alone, priced: office.cost, released, releasedPdf });
     }
     const priced = "an office document, sent → priced";
     const released = "an office document, released → first byte";
@@ -78,6 +88,13 @@ export async function runBenchmarks(): Promise<Figure[]> {
       compare(results, priced, "elapsed", ["priced", "alone"], "LibreOffice alone"),
       compare(results, `${priced}, processor`, "processor", ["priced", "alone"], "LibreOffice alone"),
       compare(results, released, "elapsed", ["released", "releasedPdf"], "its PDF"),
+      compare(
+        results,
+        "the same until it is printed, processor",
+        "processor",
+        ["released", "releasedPdf"],
+        "its PDF",
+      ),
     ];
   } finally {
     await box.stop();
@@ -86,17 +103,18 @@ export async function runBenchmarks(): Promise<Figure[]> {
   }
 }
 
+/** The median of the ratios of all pairs, since the kinds of documents differ more than the two sides. */
 function compare(
   results: readonly Round[],
   name: string,
   time: keyof Cost,
-  sides: readonly (keyof Round)[],
+  sides: readonly [keyof Round, keyof Round],
   other: string,
 ): Figure {
   const [own = 0, others = 0] = sides.map((side) =>
     Math.round(median(results.map((each) => each[side][time]))),
   );
-  const value = own / others;
+  const value = median(results.map((each) => each[sides[0]][time] / each[sides[1]][time]));
   const note = `medians: ${own} ms, and ${others} ms for ${other}`;
   return { name, value, unit: "times", bound: maxRatio, ratio: value / maxRatio, note };
 }
@@ -109,30 +127,42 @@ async function runLibreOffice(folder: string, file: string, kind: string): Promi
   assert.equal(code, 0);
 }
 
-async function print(box: BoxProcess, printer: FakePrinter, document: Uint8Array) {
-  const usedMs = (): number => sumBy(listProcessTree(box.pid), ({ pid }) => readTicks(pid, "all")) * tickMs;
+const readBoxMs = (box: BoxProcess): number =>
+  sumBy(listProcessTree(box.pid), ({ pid }) => readTicks(pid, "all")) * tickMs;
+
+async function price(box: BoxProcess, document: Uint8Array, title: string) {
+  let job: string | undefined;
+  const cost = await measure(
+    () => readBoxMs(box),
+    async () => {
+      const number = await printJob(box.ready.ipp, document, "amelie", title, [], "application/octet-stream");
+      while (job === undefined) {
+        await systemClock.sleep(50);
+        const { jobs } = await box.client.call("GET /api/v1/jobs", { query: { held: true } });
+        const held = jobs.find((each) => each.number === number);
+        assert.equal(held?.problem, undefined);
+        if (held?.price !== undefined) job = held.id;
+      }
+    },
+  );
+  return { job: job ?? assert.fail(), cost };
+}
+
+/** The time on the clock ends at the printer's first byte, and that of the processor with the job. */
+async function release(box: BoxProcess, printer: FakePrinter, job: string): Promise<Cost> {
   const printed = printer.jobs.length;
-  let job = "";
-  const priced = await measure(usedMs, async () => {
-    await printJob(box.ready.ipp, document, "amelie", `office ${printed}`, [], "application/octet-stream");
-    for (; ; await systemClock.sleep(50)) {
-      const [held] = (await box.client.call("GET /api/v1/jobs", { query: { held: true } })).jobs;
-      assert.equal(held?.problem, undefined);
-      if (held?.price !== undefined) return void (job = held.id);
-    }
+  const before = readBoxMs(box);
+  const start = systemClock.monotonic();
+  const answer = box.client.call("POST /api/v1/jobs/{job}/release", {
+    params: { job },
+    body: { printer: "hall" },
+    once: `release-${job}`,
   });
-  let answer: Promise<unknown> | undefined;
-  const released = await measure(usedMs, async () => {
-    answer = box.client.call("POST /api/v1/jobs/{job}/release", {
-      params: { job },
-      body: { printer: "hall" },
-      once: `release-${job}`,
-    });
-    while (!printer.jobs[printed]?.bytes) await systemClock.sleep(1);
-  });
+  while (!printer.jobs[printed]?.bytes) await systemClock.sleep(1);
+  const elapsed = systemClock.monotonic() - start;
   await answer;
   await waitForEndedJobs(box, printed + 1);
-  return { priced, released };
+  return { elapsed, processor: readBoxMs(box) - before };
 }
 
 async function measure(usedMs: () => number, act: () => Promise<void>): Promise<Cost> {
