@@ -88,7 +88,7 @@ export async function startCopierPanel(box: DemoBox): Promise<{ readonly address
       await box.call("POST /kiosk/copies", { function: "copy", pages: 1 }, kiosk);
     else return "";
     touchedAt = systemClock.monotonic();
-    return form.has("copy") ? "Une copie est sortie." : "";
+    return form.has("copy") ? "Une copie est sortie. Elle est débitée après 30 secondes de pause." : "";
   };
   const server = createServer(async (request, response) => {
     if (!isOwnRequest(request)) return void response.writeHead(403).end();

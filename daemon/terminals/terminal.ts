@@ -394,9 +394,10 @@ class TerminalShell implements TerminalHandle {
 
   async #giveChange({ id, amount }: Extract<Effect, { name: "give-back" }>): Promise<void> {
     const slot = this.#slot;
+    const user = this.#visit?.person.id;
     try {
-      if (this.#visit && this.#walkUp) await this.#walkUp.bookCopies(this.#visit.person.id);
       const paid = money(Math.max(0, amount - (await this.#endPayment())));
+      if (user && this.#walkUp) await this.#walkUp.bookCopies(user);
       this.#dispatch({ name: "given-back", id, ...(await slot?.giveBack(paid)) });
     } catch (error) {
       this.#parts.log.warn("coins were not given back", { error, terminal: this.#parts.terminal.name });

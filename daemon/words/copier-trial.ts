@@ -1,5 +1,6 @@
 // Sentences for the result of a copier's setup test (its "trial"), the same in the console and on the command
 // line.
+import type { CopierControl } from "../domain/printers/copier.ts";
 import type { Key } from "./en.ts";
 import type { Values } from "./say.ts";
 
@@ -33,6 +34,17 @@ export function listFurtherParts({ counters, ...copier }: TriedCopier): readonly
 /** Says whether a copier has a second relay, whose lock needs a test of its own. */
 export const hasColorLock = (copier: TriedCopier): boolean =>
   copier.interface === "coin-box" && copier.counters.color !== "unknown";
+
+/** Returns the key that says how far a copier is controlled. "Locked" alone needs every relay tested. */
+export const controlKeyOf = (
+  copier: TriedCopier & {
+    readonly control: CopierControl;
+    readonly trial?: { readonly colorLocked?: boolean };
+  },
+): `copier.control.${CopierControl | "locked-black"}` =>
+  copier.control === "locked" && hasColorLock(copier) && copier.trial?.colorLocked === undefined
+    ? "copier.control.locked-black"
+    : `copier.control.${copier.control}`;
 
 type Say = <K extends Key>(key: K, ...values: Values<K>) => string;
 

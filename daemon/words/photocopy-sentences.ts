@@ -78,7 +78,7 @@ export function listTariff(
 /** Says why a copier that stops late asks for more than a page's price. */
 export function depositSentence(
   { say, money }: CopyWording,
-  { mono, color, runsOn }: CopyOffer,
+  { mono, color, runsOn }: { readonly mono: number; readonly color?: number; readonly runsOn: number },
 ): string | undefined {
   const amount = money(runsOn * mono);
   if (runsOn * mono === 0) return undefined;

@@ -9,7 +9,7 @@ import { needs } from "../setup/tools.ts";
 import { hallConfig, printJob, until } from "./box-process.ts";
 import { browserTestMs as timeout } from "./browser.ts";
 import { openConsole } from "./console.ts";
-import { fetchUser, startHall } from "./hall.ts";
+import { fetchUser, pressKeys, startHall } from "./hall.ts";
 import { openKioskScreen } from "./kiosk-screen.ts";
 import { openPortalAsAmelie } from "./portal-person.ts";
 
@@ -66,7 +66,7 @@ test("a copier set up in the console is unlocked by a user's card, and the copie
   await picture("copier-phone");
   await page.goto(new URL("/admin/copiers?open=cdi", box.ready.http).href);
   await page.waitForURL("**/admin/printers/hall?tab=copier");
-  await page.getByText(words("copier.control.locked"), { exact: true }).first().waitFor();
+  await page.getByText(words("copier.control.locked-black"), { exact: true }).first().waitFor();
   await picture("copiers-phone");
   await page.setViewportSize({ width: 1280, height: 800 });
   await picture("copiers");
@@ -78,9 +78,6 @@ test("a copier set up in the console is unlocked by a user's card, and the copie
   await copy();
   await screen.page.getByRole("heading", { name: /^2 copies/ }).waitFor();
   await screen.picture("copied");
-  await until("the charge", async () =>
-    (await fetchUser(box)).balance === money(49_000) ? true : undefined,
-  );
 
   // While the screen lists a waiting document, the photocopies made are shown in its header.
   await printJob(box.ready.ipp, buildCalibrationPdf("Essay"), "amelie", "Rapport");
@@ -94,6 +91,10 @@ test("a copier set up in the console is unlocked by a user's card, and the copie
     await small.page.setViewportSize(size);
     await small.shows("1 document à imprimer", `copied-list-${size.width}`);
   }
+  await pressKeys(box, "***");
+  await until("the charge", async () =>
+    (await fetchUser(box)).balance === money(49_000) ? true : undefined,
+  );
 
   // Test a copier at which users type their own codes. The pages in an uploaded file of counts per code are
   // charged. Uploading an older file then raises an alarm. That file is accepted once the operator declares

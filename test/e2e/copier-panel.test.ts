@@ -14,7 +14,7 @@ import { startCopier } from "../fakes/copier.ts";
 import { fuzzPanelListener } from "../fuzz/ldap-box.ts";
 import { isSweep } from "../runner/sweeps.ts";
 import { needs } from "../setup/tools.ts";
-import { addPerson, fetchEndedJobs, printJob, type TestBox } from "./box-process.ts";
+import { addPerson, fetchEndedJobs, printJob, type TestBox, until } from "./box-process.ts";
 import {
   fetchHeldJobs,
   fetchUser,
@@ -96,10 +96,13 @@ test("a card at a copier's panel prints what is held, and starts a paid session 
   assert.equal((await panel.showCard("C0FFEE")).output, ameliesEntry);
   await waitForEndedJobs(box);
   await copier.press({ copy: 2 });
-  await waitForEndedJobs(box, 2);
-  assert.equal((await panel.showCard("C0FFEE")).output, ameliesEntry);
+  await until("a session for copies, which ends the run before it", async () => {
+    assert.equal((await panel.showCard("C0FFEE")).output, ameliesEntry);
+    return (await fetchEndedJobs(box))[1];
+  });
+  await addPerson(box, { login: "noe", name: "Noé", card: "A1B2C3D4" });
   await copier.press({ copy: 7 });
-  await killable?.kill();
+  await (killable?.kill() ?? panel.showCard("A1B2C3D4"));
   assert.ok(![secret, password, "C0FFEE"].some((each) => killable?.log().includes(each)));
 
   const restarted = killable && (await restartBoxProcess(t, box.data, { config }));

@@ -13,6 +13,7 @@ import {
   restartBoxProcess,
   startHall,
   startHallInOwnProcess,
+  tapCard,
   waitForScreen,
 } from "./hall.ts";
 import { signInToOwnPage } from "./own-page.ts";
@@ -64,12 +65,13 @@ test("after a copier's setup test, seven copies are charged and appear in the us
   const services = await (await signInToOwnPage(box, "amelie")).use();
   assert.deepEqual([services.copy, services.print.percent], [{ impressions: 7, percent: 100 }, 0]);
 
-  await copier.press({ copy: 1 }, 5_000);
+  await copier.press({ copy: 1 });
+  await tapCard(box, "C0FFEE");
   const isListed = async () =>
     (await fetchEndedJobs(box)).find(
       ({ user, review }) => user === undefined && review === "copied-by-nobody",
     );
-  await until("the copy without a card", isListed, 120_000);
+  await until("the copy without a card", isListed);
   assert.equal((await box.quoin("ledger", "verify"))["ok"], true);
 });
 

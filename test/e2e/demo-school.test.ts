@@ -322,7 +322,6 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
     .getByText(/1 copie, /)
     .first()
     .waitFor();
-  await until("the charge", async () => ((await balance()) < before ? true : undefined));
 
   // The teacher has a document that is long enough to jam. Her order at the print room is not offered.
   await strip.getByRole("button", { name: "Mme Martin" }).click();
@@ -333,6 +332,8 @@ test("the demo's toolbar simulates a card, a jam and a copy, and shows the print
   });
   await document.click();
   assert.equal(await page.getByText("Textes du bac blanc").count(), 0);
+  // Her card has ended Hugo's run of copies.
+  await until("the charge", async () => ((await balance()) < before ? true : undefined));
 });
 
 test("in the demo, a card at the copier's panel unlocks it and the copy is charged", {
@@ -355,6 +356,8 @@ test("in the demo, a card at the copier's panel unlocks it and the copy is charg
   await picture("demo-copier-panel-refused");
   await page.getByRole("button", { name: "Hugo Lambert" }).click();
   await page.getByRole("button", { name: "Faire une copie" }).click();
+  await page.getByRole("button", { name: "Se déconnecter" }).click();
+  await page.getByRole("button", { name: /Martin$/ }).click();
   await until("the charge", async () => (await balance()) < before || undefined);
 });
 

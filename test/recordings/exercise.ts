@@ -243,14 +243,15 @@ async function* copy(box: TestBox, copier: PlayedCopier, snmpPort: number): Line
   }
   if (view.control === "none") return yield line("priced", "copies", "nothing, since no trial was passed");
   await addPerson(box, { login: "bruno", name: "Bruno", card: "BADA55" });
-  await tapCard(box, "BADA55");
-  // Where the scanner's trial has paired a screen, the copier waits to be asked for.
-  if (!/copier open/.test(await waitForScreen(box, /Bruno/))) await pressKeys(box, "9");
-  await waitForScreen(box, /copier open/);
   for (const { part, press, pages } of counted) {
+    await tapCard(box, "BADA55");
+    // Where the scanner's trial has paired a screen, the copier waits to be asked for.
+    if (!/copier open/.test(await waitForScreen(box, /Bruno/))) await pressKeys(box, "9");
+    await waitForScreen(box, /copier open/);
     const known = (await fetchEndedJobs(box)).length;
     await press();
+    await waitForScreen(box, /\d cop(y|ies)/);
+    await pressKeys(box, "*");
     yield line("priced", `trial ${part}`, await describeNewRows(box, known, pages.length));
   }
-  await pressKeys(box, "*");
 }

@@ -1,10 +1,10 @@
 // The phone's page of a visitor who photocopies: the prices, the payment, and the button that opens the copier.
 import { VisitFrame } from "./visit-frame.tsx";
-import { Anchor, Button, Group, NumberInput, Text, Title } from "@mantine/core";
+import { Anchor, Button, Checkbox, Group, NumberInput, Text, Title } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useEffect, useState } from "react";
 import type { SessionView } from "../../daemon/features/sign-in/routes/session.ts";
-import { listTariff } from "../../daemon/words/photocopy-sentences.ts";
+import { depositSentence, listTariff } from "../../daemon/words/photocopy-sentences.ts";
 import { useApiAction } from "../shared/actions.ts";
 import { useApi } from "../shared/queries.ts";
 import { SignedIn, useSession } from "../shared/session.tsx";
@@ -44,6 +44,7 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
   useVisitMemory();
   const code = useApi("GET /api/v1/me/visit").data?.code;
   const [pages, setPages] = useState(usualPages);
+  const [inColor, setInColor] = useState(false);
   const credit = useQuery(meQuery).data?.credit ?? 0;
   const [hadCredit, setHadCredit] = useState(false);
   if (credit > 0 && !hadCredit) setHadCredit(true);
@@ -62,9 +63,7 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
             <Text fw={600}>{price}</Text>
           </Group>
         ))}
-      {tariff && tariff.least > tariff.mono && (
-        <Text>{say("photocopy.deposit", { amount: money(tariff.least - tariff.mono) })}</Text>
-      )}
+      {tariff && tariff.least > tariff.mono && <Text>{depositSentence(words, tariff)}</Text>}
       {tariff && credit >= tariff.least && (
         <>
           <Button size="lg" loading={open.isPending} onClick={() => open.mutate()}>
@@ -74,7 +73,7 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
         </>
       )}
       <ProblemNotice error={error ?? open.error} />
-      {tariff && credit < tariff.least + (tariff.color ?? 0) && (
+      {tariff && credit < tariff.least + (tariff.runsOn + 1) * (tariff.color ?? 0) && (
         <>
           <NumberInput
             size="lg"
@@ -86,7 +85,15 @@ function CopierPayment({ ticket }: { readonly ticket: string }) {
             defaultValue={usualPages}
             onChange={(value) => setPages(Number(value) || 1)}
           />
-          <VisitPayment missing={tariff.least + (pages - 1) * tariff.mono} />
+          {tariff.color !== undefined && (
+            <Checkbox
+              size="lg"
+              label={say("photocopy.color")}
+              checked={inColor}
+              onChange={() => setInColor(!inColor)}
+            />
+          )}
+          <VisitPayment missing={(tariff.runsOn + pages) * ((inColor && tariff.color) || tariff.mono)} />
         </>
       )}
       {hadCredit && <LeftoverCredit credit={credit} isAside />}

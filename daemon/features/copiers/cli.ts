@@ -21,7 +21,13 @@ import {
   type TrialPart,
 } from "../../domain/printers/copier.ts";
 import { isRefusal } from "../../domain/refusal.ts";
-import { comparedParts, describeTrial, hasColorLock, listFurtherParts } from "../../words/copier-trial.ts";
+import {
+  comparedParts,
+  controlKeyOf,
+  describeTrial,
+  hasColorLock,
+  listFurtherParts,
+} from "../../words/copier-trial.ts";
 import { panelCommands } from "./cli/panel.ts";
 import type { CopierView } from "./routes.ts";
 
@@ -33,7 +39,7 @@ export const copierCommands = noun("copier", [
         ["thing.copier", "name"],
         ["copier.address", "address"],
         ["thing.terminal", "terminal"],
-        ["copier.control", ({ control }) => say(`copier.control.${control}`)],
+        ["copier.control", (copier) => say(controlKeyOf(copier))],
         ...supportColumns(say),
       ]),
   }),
@@ -145,7 +151,7 @@ async function runTrial(context: Context, name: string, part: TrialPart, isColor
   return {
     value,
     lines: [
-      `${text} ${say(`copier.control.${value.control}`)}.`,
+      `${text} ${say(controlKeyOf(value))}.`,
       trial?.colorLocked === false && say("admin.copier.lock.color.wrong"),
       ...next,
     ],

@@ -501,14 +501,12 @@ export class CopierPoint {
     ).filter((each) => !this.#session?.scansOnly || each.startsWith("scan"));
   }
 
-  /** After a session, its money stays reserved until its pages are booked. */
   #reserve(): void {
     const session = this.#session?.scansOnly ? undefined : this.#session;
     const { terms, unbooked } = standingOf(this.#parts, session);
-    if (session || this.record.unbooked.every(({ user }) => user === undefined))
-      void this.#slices.keep(
-        session && terms && computeSlice(session.user, terms, unbooked, this.#parts.clock.now()),
-      );
+    void this.#slices.keep(
+      session && terms && computeSlice(session.user, terms, unbooked, this.#parts.clock.now()),
+    );
   }
 
   #write(change: (record: CopierRecord) => CopierRecord): Promise<void> {

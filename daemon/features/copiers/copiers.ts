@@ -170,12 +170,8 @@ export class Copiers {
       const color = hasColor ? { color: terms.prices["copy-color"] } : {};
       const a3 = copier.trial?.a3;
       const large = a3?.total && a3.total % a3.made === 0 ? { pagesPerA3: a3.total / a3.made } : {};
-      return {
-        mono: terms.prices.copy,
-        ...color,
-        ...large,
-        runsOn: copier.sitePaysRunOn ? 0 : sheetsHeldBack(copier, true),
-      };
+      const runsOn = copier.sitePaysRunOn ? 0 : sheetsHeldBack(copier, true);
+      return { mono: terms.prices.copy, ...color, ...large, runsOn };
     });
     if (!first || others.some((each) => each?.mono !== first.mono || each.color !== first.color))
       return undefined;

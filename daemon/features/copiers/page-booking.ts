@@ -44,7 +44,7 @@ export class PageBooking {
   }
 
   /**
-   * Books each run that has ended: by a long pause, or because none of the `unsettled` sessions can add to it.
+   * Books each run that has ended: by a long pause, by the end of its session, or by a sign-in if it is nobody's.
    * Pages that cannot be booked now are retried later.
    */
   async bookDue(unsettled: readonly CopierSession[]): Promise<void> {
@@ -55,11 +55,12 @@ export class PageBooking {
     const mayGoOn = ({ job, service, at, user, activity, purse }: UnbookedPages): boolean =>
       job === undefined &&
       Math.abs(now - at) < (isBrief || service !== "copy" ? jobGapMs : runPauseMs) &&
-      (user === undefined ||
-        unsettled.some(
-          (each) =>
-            each.user === user && each.from <= at && each.activity === activity && each.purse === purse,
-        ));
+      (user === undefined
+        ? unsettled.every(({ from }) => from < at)
+        : unsettled.some(
+            (each) =>
+              each.user === user && each.from <= at && each.activity === activity && each.purse === purse,
+          ));
     for (const pages of file.record.unbooked) {
       if (mayGoOn(pages)) continue;
       if (!(await this.#bookOne(pages))) {

@@ -63,7 +63,8 @@ export function moveToRunOn(
 ): CopierRecord | undefined {
   const run = record.unbooked.findLast(({ service, at }) => service === "copy" && at === record.look?.at);
   const user = run?.user;
-  if (!user || run.job || run[kind] === 0) return undefined;
+  // The first side is always the person's, or taking the credit back just after Start would make a run free.
+  if (!user || run.job || run[kind] === 0 || run.mono + run.color === 1) return undefined;
   const own = record.unbooked.filter((each) => each.user === user);
   const terms = askTerms(parts, toTermsQuery(parts.copier.name, { ...run, user }, own));
   if (terms?.credit === undefined || priceUnbookedPages(own, terms).cost <= terms.credit) return undefined;

@@ -59,6 +59,8 @@ export class SliceKeeper {
   #wanted: Slice | undefined;
   #sent: Slice | undefined;
   #sentAt = 0;
+  /** The slices of ended sessions, which stay until their pages are booked. */
+  #waiting: readonly Slice[] = [];
 
   constructor(parts: PageBookingParts) {
     this.#parts = parts;
@@ -77,14 +79,19 @@ export class SliceKeeper {
 
   async #update(): Promise<void> {
     const [before, after] = [this.#sent, this.#wanted];
+    const isOver = before && (before.user !== after?.user || before.purse !== after.purse);
+    const ended = isOver ? [...this.#waiting, before] : this.#waiting;
+    const { unbooked } = this.#parts.file.record;
+    this.#waiting = ended.filter(
+      ({ user }) => user !== after?.user && unbooked.some((each) => each.user === user),
+    );
+    for (const each of ended) if (!this.#waiting.includes(each)) await this.#send({ ...each, amount: zero });
     const now = this.#parts.clock.monotonic();
     if (JSON.stringify(before) === JSON.stringify(after) && now - this.#sentAt < sliceLifetimeMs / 4) return;
     this.#sent = after;
     this.#sentAt = now;
-    if (before && (before.user !== after?.user || before.purse !== after.purse))
-      await this.#send({ ...before, amount: zero });
     // A renewal without `capped` would leave the quotas' slices as they are.
-    else if (before?.capped && after && !after.capped)
+    if (!isOver && before?.capped && after && !after.capped)
       return this.#send({ ...after, capped: { ...before.capped, use: noUse } });
     if (after) await this.#send(after);
   }

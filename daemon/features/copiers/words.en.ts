@@ -52,6 +52,7 @@ export const copiers = {
   "copier.address": "address",
   "copier.control": "control",
   "copier.control.locked": "Locked",
+  "copier.control.locked-black": "Locked for black, colour not tried",
   "copier.control.own-codes": "Locked by its own codes",
   "copier.control.counted": "Counted only",
   "copier.control.none": "Not controlled",

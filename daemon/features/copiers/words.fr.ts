@@ -58,6 +58,7 @@ export const copiers: Translation<typeof english> = {
   "copier.address": "adresse",
   "copier.control": "contrôle",
   "copier.control.locked": "Verrouillé",
+  "copier.control.locked-black": "Verrouillé en noir, couleur non testée",
   "copier.control.own-codes": "Verrouillé par ses propres codes",
   "copier.control.counted": "Compté seulement",
   "copier.control.none": "Pas contrôlé",

@@ -56,7 +56,7 @@ export const handlers: Handlers<typeof routes, TerminalsContext> = {
     const offer = findWalkUp(context, query.ticket)?.offer;
     if (!offer) return refuse("copier-unavailable");
     const { mono, color, pagesPerA3, runsOn } = offer;
-    return { mono, ...defined({ color, pagesPerA3 }), least: (runsOn + 1) * mono };
+    return { mono, ...defined({ color, pagesPerA3 }), runsOn, least: (runsOn + 1) * mono };
   },
 
   "POST /api/v1/me/visit/copier": (context, { me, body }) => {

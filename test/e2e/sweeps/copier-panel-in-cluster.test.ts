@@ -166,6 +166,7 @@ test(
       await holdJob(school, "bruno");
       await signIn(school, "bruno");
       await copier.press({ copy: 7 });
+      await school.panel.showCard(cards.denis);
       assert.deepEqual(await waitForRow(school, 7), ["bruno", 3_500, undefined]);
     });
 

@@ -2,6 +2,7 @@
 import { Box } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import type { SiteCopier } from "../../../daemon/features/terminals/routes/site-devices.ts";
+import { controlKeyOf } from "../../../daemon/words/copier-trial.ts";
 import { PendingPage, StatusBadge } from "../../shared/states.tsx";
 import type { Tone } from "../../shared/theme.ts";
 import { useWords, type Words } from "../../shared/words.tsx";
@@ -24,14 +25,17 @@ export function describeCopier({ say }: Words, { state }: SiteCopier): { tone: T
 }
 
 export function CopierRecord(props: { readonly copier: SiteCopier; readonly done: () => void }) {
-  const { tone, label } = describeCopier(useWords(), props.copier);
+  const words = useWords();
+  const { tone, label } = describeCopier(words, props.copier);
   const { data, error } = useQuery(copiersQuery);
   const copier = data?.copiers.find(({ name }) => name === props.copier.name);
   if (!copier) return <PendingPage error={error} />;
   return (
     <Box maw={640}>
       <Box mb="md">
-        <StatusBadge tone={tone}>{label}</StatusBadge>
+        <StatusBadge tone={tone}>
+          {props.copier.state === "locked" ? words.say(controlKeyOf(copier)) : label}
+        </StatusBadge>
       </Box>
       <Allowed to="equipment.change">
         <UnlessShared thing={copier}>

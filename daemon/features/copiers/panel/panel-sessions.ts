@@ -10,6 +10,7 @@ import type { Log } from "../../../runtime/log.ts";
 import type { TerminalSessionLog } from "../../../terminals/terminal-session-log.ts";
 import { findCopyObstacle } from "../allowed-functions.ts";
 import type { Copiers } from "../copiers.ts";
+import { toTermsQuery } from "../session-standing.ts";
 import { type ReleaseParts, releaseAutomaticJobs } from "./automatic-release.ts";
 
 export interface SessionParts extends ReleaseParts {
@@ -75,7 +76,7 @@ export class PanelSessions {
     const record = (await copiers.running(name))?.record;
     // Only trial copies end an alarm, so those who make them have to get in.
     if (!record || (record.doubt && !hasPermission(user, "queues.change"))) return "alarm";
-    const terms = copiers.queryTerms({ name: "copier-terms", copier: name, user: user.id });
+    const terms = copiers.queryTerms(toTermsQuery(name, { user: user.id }, record.unbooked));
     const unbooked = record.unbooked.filter((pages) => pages.user === user.id);
     return terms ? findCopyObstacle(terms, unbooked) : "account";
   }

@@ -23,6 +23,7 @@ export const walkUpRoutes = defineRoutes("me", {
       mono: moneyOut,
       color: moneyOut.exactOptional(),
       pagesPerA3: z.int().exactOptional(),
+      runsOn: z.int(),
       least: moneyOut.meta(note("The credit that opens the copier", "Le crédit qui ouvre le copieur")),
     }),
   },

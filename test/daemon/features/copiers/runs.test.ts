@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Accounting } from "../../../../daemon/accounting.ts";
-import { type PriceName, userAccount } from "../../../../daemon/domain/ids.ts";
+import { type PriceName, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
 import type { Rule } from "../../../../daemon/domain/limits/print-rule.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import {
@@ -100,8 +100,8 @@ async function startSchool(credit: number, { panel, ...settings }: Partial<Copie
     shown: () => shown,
     setRule: (rule: Omit<Rule, "id">) =>
       world.must({ name: "set-rules", by: operator, zone: "UTC", rules: [{ id: "r", ...rule }] }),
-    async signIn() {
-      const session = box.point.visit({ user: amelie, copied: (totals) => void (shown = totals) });
+    async signIn(user: UserId = amelie) {
+      const session = box.point.visit({ user, copied: (totals) => void (shown = totals) });
       await pass(1_000);
       return session;
     },
@@ -147,6 +147,36 @@ test("a run is booked within seconds of the sign-out, and the next session is an
     [3, 4_500],
     [2, 3_000],
   ]);
+});
+
+for (const way of ["pulses", "counters"])
+  test(`counted by ${way}, a run's money stays reserved until it is booked, though the next person signs in`, async () => {
+    const { world, machine, signIn, booked } = await startSchool(20_000, ways[way]);
+    const bruno = "u-bruno" as UserId;
+    world.must({
+      name: "add-user",
+      by: operator,
+      user: bruno,
+      login: "bruno",
+      displayName: "Bruno",
+      limited: true,
+    });
+    const first = await signIn();
+    await machine.start({ sides: 4, paceMs: 3_000 });
+    first.end();
+    await signIn(bruno);
+    assert.partialDeepStrictEqual(tryRelease(world, sendJob(world, 40)), { refused: "credit-at-copier" });
+    assert.deepEqual(await booked(), [[4, 6_000]]);
+    assert.equal(world.reader.get(keys.account(userAccount(amelie)))?.slices, undefined);
+  });
+
+test("copies without a card are listed as soon as somebody signs in", async () => {
+  const { world, machine, signIn, pass } = await startSchool(50_000, ways["counters"]);
+  await pass(3_000);
+  await machine.start({ sides: 2, paceMs: 1_000 });
+  await signIn();
+  await pass(2_000);
+  assert.partialDeepStrictEqual(world.rows.at(-1), { impressions: 2, review: "copied-by-nobody" });
 });
 
 test("slow sheets that follow a sign-out belong to its run", async () => {
@@ -268,6 +298,21 @@ test("the site pays for no more sheets than the trial allows, and for none that 
       -3_000,
     ],
   );
+});
+
+test("the site does not pay the whole run of somebody who spends their credit just after Start", async () => {
+  const { world, machine, signIn, booked, balance } = await startSchool(1_500, {
+    ...pulses,
+    sitePaysRunOn: true,
+  });
+  await signIn();
+  assert.ok(!isRefusal(tryRelease(world, sendJob(world, 3))));
+  assert.equal(await machine.start({ sides: 10, paceMs: 1_000, runsOn: 2 }), 3);
+  assert.deepEqual(await booked(), [
+    [1, 1_500],
+    [2, 0, "establishment"],
+  ]);
+  assert.equal(balance(), 0, "the print still holds the 0.15 that it will cost");
 });
 
 test("a copier whose colour copies do not stop is not called locked", () => {
