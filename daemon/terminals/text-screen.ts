@@ -108,15 +108,15 @@ function deletingLines({ busy, titles }: ScreenOf<"deleting">, viewer: Viewer): 
 function bodyLines(screen: Screen, viewer: Viewer): string[] {
   const { language } = viewer;
   const text = (sentence: string): string[] => wrapToCells(sentence, textColumns);
+  const under = (heading: string, lines: readonly string[]): string[] => [...text(heading), "", ...lines];
   switch (screen.state) {
     case "idle":
       return [...idleLines(screen, viewer), ...walkUpLines(screen, viewer)];
     case "identify":
-      return [
-        ...text(say(language, "screen.identify", { queue: sanitizeText(screen.queue) })),
-        "",
-        ...idleLines(screen, viewer),
-      ];
+      return under(
+        say(language, "screen.identify", { queue: sanitizeText(screen.queue) }),
+        idleLines(screen, viewer),
+      );
     case "code":
       return [
         ...walkUpLines(screen, viewer),
@@ -133,11 +133,10 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
     case "opening":
       return text(say(language, "screen.opening", { person: sanitizeText(screen.person) }));
     case "told":
-      return [
-        ...text(say(language, "told.of", { place: screen.place, of: screen.of })),
-        "",
-        ...text(messageText(viewer, screen.message)),
-      ];
+      return under(
+        say(language, "told.of", { place: screen.place, of: screen.of }),
+        text(messageText(viewer, screen.message)),
+      );
     case "list":
       return [...listLines(screen, viewer), ...payerLines(screen, viewer)];
     case "job":
@@ -174,11 +173,7 @@ function bodyLines(screen: Screen, viewer: Viewer): string[] {
     case "result":
       return resultLines(screen, viewer);
     case "countdown":
-      return [
-        ...text(say(language, "screen.countdown", { n: screen.seconds })),
-        "",
-        ...bodyLines(screen.under, viewer),
-      ];
+      return under(say(language, "screen.countdown", { n: screen.seconds }), bodyLines(screen.under, viewer));
     default:
       return unreachable(screen);
   }

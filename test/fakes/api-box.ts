@@ -49,7 +49,7 @@ import { createLog } from "../../daemon/runtime/log.ts";
 import { Guard } from "../../daemon/runtime/outgoing/address-guard.ts";
 import { systemRandom, uuidv7 } from "../../daemon/runtime/random.ts";
 import type { SecurityEvent } from "../../daemon/runtime/security-events.ts";
-import type { Command } from "../../daemon/state/commands.ts";
+import type { Command, CommandName, Outcome } from "../../daemon/state/commands.ts";
 import { JobIndex } from "../../daemon/state/job-index.ts";
 import type { Key, RecordOf } from "../../daemon/state/keys.ts";
 import { People } from "../../daemon/state/people.ts";
@@ -201,7 +201,8 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
       const rehearsal = rehearseIn(world, reader);
       return {
         ...accounting,
-        execute: async (command) => rehearsal.execute(command as Command) as never,
+        execute: async <N extends CommandName>(command: Command<N>) =>
+          rehearsal.execute(command as Command) as Outcome<N>,
         query: (query) => answerQuery(query, rehearsal.reader),
       };
     },

@@ -1,9 +1,11 @@
 // Finds in the ledger what earlier imports have booked. The ids of the ledger's rows are the only record of
 // that, so every box knows it for as long as the ledger is kept.
+import type { Accounting } from "../../accounting.ts";
 import { type CommandId, undoIdOf, type UserId } from "../../domain/ids.ts";
 import type { Grant } from "../../domain/money/grant.ts";
-import { isMoneyRow, movementOfRow, type Row } from "../../domain/money/ledger.ts";
+import { type Actor, isMoneyRow, movementOfRow, type Row } from "../../domain/money/ledger.ts";
 import { inTurns, yieldToEventLoop } from "../../runtime/event-loop.ts";
+import type { CreditTerms } from "../credit/index.ts";
 import type { ListedAmount } from "./listed-amounts.ts";
 
 export interface Booking {
@@ -24,6 +26,17 @@ export interface BookedCredit {
   readonly listRowIds: (prefix: string, after: string, limit: number) => readonly string[];
   /** Resolves once the ledger has caught up with all earlier commands. */
   readonly caughtUp: () => Promise<void>;
+}
+
+export interface CreditImportDeps extends BookedCredit {
+  readonly accounting: Pick<Accounting, "query" | "execute">;
+}
+
+export interface BookingTerms {
+  readonly terms: CreditTerms;
+  readonly by: Actor;
+  /** The reason shown on the users' account statements. */
+  readonly reason: string;
 }
 
 export function toBooking(rows: readonly Row[]): Booking | undefined {

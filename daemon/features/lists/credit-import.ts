@@ -1,23 +1,17 @@
 // Books the amounts of an imported list that are due, and takes them back.
-import type { Accounting } from "../../accounting.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
-import type { Actor } from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
 import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { totalAmount } from "../../domain/sum.ts";
 import { flatMapInTurns, inTurns } from "../../runtime/event-loop.ts";
-import { type CreditTerms, undoCredit } from "../credit/index.ts";
-import { type BookedCredit, isListBooking } from "./booked-lists.ts";
+import { undoCredit } from "../credit/index.ts";
+import { type BookingTerms, type CreditImportDeps, isListBooking } from "./booked-lists.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import { type CreditPlan, type CreditRow, sumBalances } from "./credit-plan.ts";
 import { completeSums } from "./credit-sums.ts";
 import { bookDifference, isNamedBooking, readSeries, splitBookingId } from "./named-lists.ts";
 import { toRefusedCredit } from "./refused-rows.ts";
 import type { RefusedRow } from "./user-import-plan.ts";
-
-export interface CreditImportDeps extends BookedCredit {
-  readonly accounting: Pick<Accounting, "query" | "execute">;
-}
 
 /** One user's imported credit, as stored in the import's record. */
 export interface ImportedCredit {
@@ -29,13 +23,6 @@ export interface ImportedCredit {
 interface CreditStep {
   readonly row: CreditRow;
   readonly credit: ImportedCredit;
-}
-
-export interface BookingTerms {
-  readonly terms: CreditTerms;
-  readonly by: Actor;
-  /** The reason shown on the users' account statements. */
-  readonly reason: string;
 }
 
 /** What became of a plan. `due` has only the amounts that were booked. */

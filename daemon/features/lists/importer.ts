@@ -19,15 +19,10 @@ import { flatMapInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import { uuidv7 } from "../../runtime/random.ts";
 import type { Secrets } from "../../runtime/secrets.ts";
 import { findPinRefusal, type ImportedPins } from "./imported-pins.ts";
+import type { CreditImportDeps } from "./booked-lists.ts";
 import { forEachConcurrently } from "./concurrency.ts";
 import { type ListPlan, type ListReading, planList, type ReadingChoices } from "./list-plan.ts";
-import {
-  bookCreditSteps,
-  type CreditImportDeps,
-  type CreditOutcome,
-  listCreditSteps,
-  takeBackCredit,
-} from "./credit-import.ts";
+import { bookCreditSteps, type CreditOutcome, listCreditSteps, takeBackCredit } from "./credit-import.ts";
 import { type CreditPlan, type CreditSource, planCredit } from "./credit-plan.ts";
 import type { CreditTerms } from "../credit/index.ts";
 import { chooseCreditTerms, isBookedPerList } from "./credit-choice.ts";

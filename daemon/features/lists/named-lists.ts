@@ -7,8 +7,7 @@ import { foldForSearch } from "../../domain/search-text.ts";
 import { yieldToEventLoop } from "../../runtime/event-loop.ts";
 import { partialReversalsFrom } from "../../state/feature-levels.ts";
 import { bookCredit } from "../credit/index.ts";
-import type { BookedCredit, Booking } from "./booked-lists.ts";
-import type { BookingTerms, CreditImportDeps } from "./credit-import.ts";
+import type { BookedCredit, Booking, BookingTerms, CreditImportDeps } from "./booked-lists.ts";
 
 /** The ids of the bookings are `named.HASH.USER.N`. Capitals, accents and spacing do not count in a name. */
 export const toListPrefix = (mac: (text: string) => string, name: string): string =>

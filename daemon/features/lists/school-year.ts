@@ -22,8 +22,7 @@ import type {
   ImportUndoResult,
   PeopleImporter,
 } from "./importer.ts";
-import { findCurrentBooking } from "./booked-lists.ts";
-import type { CreditImportDeps } from "./credit-import.ts";
+import { type CreditImportDeps, findCurrentBooking } from "./booked-lists.ts";
 import { toRefusedRow } from "./refused-rows.ts";
 import { ImportRecords, type YearRecord } from "./undo-records.ts";
 import type { PersonRow } from "./user-import-plan.ts";

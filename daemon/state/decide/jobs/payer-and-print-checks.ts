@@ -127,6 +127,11 @@ function findDocumentAndPrinter(
   return { facts, format, printer };
 }
 
+function choosePrintCheck({ mode }: Pick<Queue, "mode">, { order }: Job) {
+  if (mode === "tracked") return checkTrackedPrint;
+  return order === undefined ? checkPrintAllowed : checkOrderedPrint;
+}
+
 /** Checks and prices the release of a job at one printer, without writing anything. */
 export function priceRelease(
   view: TimedReader,
@@ -181,12 +186,11 @@ export function priceRelease(
   if (total.impressions === 0) return refuse("document-empty");
   const print = { ruled, user: payer, printer, queue, quote: total, isUncounted: facts.original?.uncounted };
   onRuled?.(print);
+  const refused = choosePrintCheck(queue, job)(view, print, job);
+  if (refused) return refused;
   const isLenient = queue.mode === "tracked";
   // An order got its purse and its offered pages when it was accepted.
   const isOrder = job.order !== undefined;
-  const check = isLenient ? checkTrackedPrint : isOrder ? checkOrderedPrint : checkPrintAllowed;
-  const refused = check(view, print, job);
-  if (refused) return refused;
   const isRuled = ruled.applied.length > 0 || ruled.watermark;
   const pages = pricePages(view, {
     payer,
