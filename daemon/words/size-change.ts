@@ -20,10 +20,14 @@ export const sizeText = (language: Language, encoded: string): string =>
   sizeSentences(language, parseSizeChanges(encoded)).join(" ");
 
 /** Warns that an office document does not look as its author saw it, and advises a PDF. */
-export function reflowSentences(language: Language, { pages, replacedFont }: Reflow = {}): string[] {
+export function reflowSentences(
+  language: Language,
+  { pages, replacedFont, linkedPicture }: Reflow = {},
+): string[] {
   const signs = [
     ...(pages ? [fill(language, "job.reflow.pages", { n: pages.stated, counted: pages.counted })] : []),
     ...(replacedFont ? [fill(language, "job.reflow.font", {})] : []),
+    ...(linkedPicture ? [fill(language, "job.reflow.picture", {})] : []),
   ];
   return signs.length === 0 ? [] : [[...signs, fill(language, "job.reflow.advice", {})].join(" ")];
 }

@@ -28,6 +28,7 @@ import {
   type SheetBack,
   ensuresGray,
   withKnownColor,
+  usualMargin,
 } from "../printers/printer-capabilities.ts";
 import {
   chooseDpi,
@@ -41,7 +42,7 @@ import {
 } from "../printers/raster.ts";
 import { findMaxPageWidth, needsTurning, withPagePapers } from "./roll-pages.ts";
 import { adaptTicketToPrinter, hasColorPages } from "./ticket-adaptation.ts";
-import { zoomToOwnSize, withCommonestPaper } from "./page-fitting.ts";
+import { zoomIntoMargins, zoomToOwnSize, withCommonestPaper } from "./page-fitting.ts";
 
 /** The converters on a box: the built-in raster and image code, Ghostscript, and watermarks. */
 export type ConversionEngine = "rasters" | "ghostscript" | "watermarks";
@@ -397,7 +398,10 @@ function buildConversionSpec(
     ...defined({
       layout,
       sheet,
-      zoom: sheet && zoomToOwnSize(facts, ticket, sheet),
+      zoom:
+        sheet &&
+        (zoomToOwnSize(facts, ticket, sheet) ??
+          zoomIntoMargins(facts, ticket, sheet, capabilities.margin ?? usualMargin)),
       maxWidth: sheet || keepsSizes ? undefined : findMaxPageWidth(capabilities),
       uncollated: copies > 1 ? ticket.uncollated : undefined,
       rasterType: isRaster(target) ? chooseType(target, capabilities, isGrayJob(request)) : undefined,

@@ -98,6 +98,8 @@ export interface Reflow {
   readonly pages?: { readonly stated: number; readonly counted: number };
   /** Set if some text is in a font that has no substitute of its measures. */
   readonly replacedFont?: true;
+  /** Set if a picture is not in the file, which only names it. */
+  readonly linkedPicture?: true;
 }
 
 /**

@@ -40,6 +40,30 @@ export function zoomToOwnSize(facts: PackedFacts, ticket: Ticket, sheet: PaperSi
     : undefined;
 }
 
+export const isOfficePaper = (size: PaperSize): boolean => ["a4", "letter"].includes(sizeClass(...size));
+
+/** The proportions of screens, by which slides are known in a PDF or in the older Office format. */
+const screenShapes = [4 / 3, 16 / 10, 16 / 9];
+
+export const isSlide = ({ across }: PackedFacts, page: PaperSize): boolean =>
+  across === true &&
+  sizeClass(...page) === "other" &&
+  screenShapes.some((shape) => Math.abs(Math.max(...page) / Math.min(...page) - shape) < 0.015);
+
+/** Returns the factor that keeps fitted slides, which have no margin of their own, off the unprintable edge. */
+export function zoomIntoMargins(
+  facts: PackedFacts,
+  ticket: Ticket,
+  sheet: PaperSize,
+  marginHundredthsMm: number,
+): number | undefined {
+  if (ticket.numberUp > 1 || ticket.scaling === "fill" || !isOfficePaper(sheet)) return undefined;
+  const [page, ...others] = listPageSizes(facts, ticket);
+  if (!page || others.length > 0 || !isSlide(facts, page)) return undefined;
+  const margins = (2 * marginHundredthsMm * 72) / 2540;
+  return scaleToFit(page, [sheet[0] - margins, sheet[1] - margins]) / scaleToFit(page, sheet);
+}
+
 /** Puts pages of mixed or unusual sizes on their most common size, or else on the printer's default paper. */
 export function withCommonestPaper(
   ticket: Ticket,

@@ -2,7 +2,7 @@
 import type { Capabilities } from "../printers/printer-capabilities.ts";
 import type { ConversionSpec } from "./conversion-plan.ts";
 import { type DocumentFormat, type PackedFacts, passThroughFormats, type Ticket } from "./document.ts";
-import { isWithinSheet, listPageSizes, scaleToFit } from "./page-fitting.ts";
+import { isOfficePaper, isSlide, isWithinSheet, listPageSizes, scaleToFit } from "./page-fitting.ts";
 import {
   isLarge,
   isSameSize,
@@ -67,8 +67,6 @@ const isPaper = (page: PaperSize | undefined): boolean =>
   page !== undefined && sizeClass(...page) !== "other";
 
 const slidesAndPictures = /presentation$|^image\/(?!urf|pwg-raster)/;
-/** The proportions of screens, by which slides are known in a PDF or in the older Office format. */
-const screenShapes = [4 / 3, 16 / 10, 16 / 9];
 /** Widths in points. The largest slides are 381 mm high, and A2 is 420 mm wide; Legal is the widest everyday paper. */
 const maxSlideWidth = 1_130;
 const maxSheetWidth = 640;
@@ -77,14 +75,11 @@ const maxSheetWidth = 640;
 function isFreelyFitted(print: PlannedPrint, page: PaperSize | undefined, sheet: PaperSize): boolean {
   if (!print.fitsSlides || Math.min(...sheet) > maxSheetWidth) return false;
   if (page && Math.min(...page) > maxSlideWidth) return false;
-  const shape = page && !isPaper(page) && print.facts.across ? Math.max(...page) / Math.min(...page) : 0;
   return (
-    (slidesAndPictures.test(print.format) || screenShapes.some((each) => Math.abs(shape - each) < 0.015)) &&
+    (slidesAndPictures.test(print.format) || (page !== undefined && isSlide(print.facts, page))) &&
     findOutcome(print, page, sheet).outcome !== "cropped"
   );
 }
-
-const isOfficePaper = (size: PaperSize): boolean => ["a4", "letter"].includes(sizeClass(...size));
 
 /**
  * A4 and Letter stand in for each other, and a handout with several slides on a side belongs on one of them. A

@@ -102,6 +102,16 @@ export const readEntryText = (archive: Uint8Array, entry: string): string =>
     .find(({ name }) => name === entry)
     ?.read() ?? "";
 
+/** Limits the work on an archive of very many entries. */
+const maxSearchedEntries = 500;
+
+/** Says whether one of the entries whose names match has content that matches. */
+export const hasEntryText = (archive: Uint8Array, names: RegExp, text: RegExp): boolean =>
+  readEntries(archive)
+    .filter(({ name }) => names.test(name))
+    .take(maxSearchedEntries)
+    .some(({ read }) => text.test(read()));
+
 /** Lists the entries that begin in these bytes; none if they are no archive. */
 export const listEntryNames = (start: Uint8Array): string[] =>
   [...readEntries(start)].map(({ name }) => name);

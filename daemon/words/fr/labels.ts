@@ -96,6 +96,7 @@ export const labels: Translation<typeof english> = {
     other: "Ce fichier indique {n} pages. Ici, il en fait {counted}.",
   },
   "job.reflow.font": "Une police est remplacée : des lignes peuvent bouger.",
+  "job.reflow.picture": "Une image liée manque dans le fichier et ne sera pas imprimée.",
   "job.reflow.advice": "Pour garder votre mise en page, envoyez un PDF.",
   "refused.job-sent-twice":
     "Vous venez d'envoyer le même document. Imprimez celui-ci seulement si vous en voulez deux.",

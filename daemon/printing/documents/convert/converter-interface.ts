@@ -21,6 +21,7 @@ export type PdfLimits = Omit<ConverterLimits, "onStderr"> & {
 export interface OfficeLayout {
   readonly statedPages?: number | undefined;
   readonly replacedFont?: boolean;
+  readonly linkedPicture?: boolean;
 }
 
 /** The locale and the time zone in which an office document is laid out. */

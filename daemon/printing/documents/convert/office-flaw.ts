@@ -3,7 +3,7 @@
 import type { DocumentFormat } from "../../../domain/jobs/document.ts";
 import type { RefusalCode } from "../../../domain/refusal.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
-import { detectOfficeFormat, isLockedArchive, readEntryText } from "../office-archive.ts";
+import { detectOfficeFormat, hasEntryText, isLockedArchive } from "../office-archive.ts";
 import { type CompoundFile, openCompoundFile } from "./compound-file.ts";
 
 /**
@@ -24,12 +24,16 @@ export function detectOfficeProtection(document: HeldDocument): RefusalCode | un
 }
 
 /** Says whether a Word document has equations. A long text is not unpacked, but its table of fonts names theirs. */
-export function hasEquations(document: HeldDocument): boolean {
-  const bytes = document.slice(0, document.length);
-  return ["document", "fontTable"].some((part) =>
-    /:oMath\b|"Cambria Math"/.test(readEntryText(bytes, `word/${part}.xml`)),
+export const hasEquations = (archive: Uint8Array): boolean =>
+  hasEntryText(archive, /^word\/(?:document|fontTable)\.xml$/, /:oMath\b|"Cambria Math"/);
+
+/** Says whether a document names a picture that lies outside it, in Office Open XML or in OpenDocument. */
+export const hasLinkedPicture = (archive: Uint8Array): boolean =>
+  hasEntryText(
+    archive,
+    /^(?:content|(?:word|ppt\/slides|xl\/drawings)\/\w+)\.xml$/,
+    /<a:blip (?![^<>]*r:embed="\w)[^<>]*r:link="\w|<draw:image [^<>]*xlink:href="(?:\w+:|\.\.|\/)/,
   );
-}
 
 /**
  * Picks the refusal for a document that LibreOffice failed to convert. `canRead` says whether the LibreOffice

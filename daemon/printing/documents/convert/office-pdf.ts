@@ -7,9 +7,14 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { type Sandbox, scratchFolder } from "../../../runtime/sandbox.ts";
 import type { HeldDocument } from "../inspect/held-document.ts";
 import { detectOfficeFormat } from "../office-archive.ts";
-import type { PdfLimits } from "./converter-interface.ts";
+import type { OfficeLayout, PdfLimits } from "./converter-interface.ts";
 import { runConverter } from "./converter-program.ts";
-import { detectOfficeProtection, diagnoseOfficeFailure, hasEquations } from "./office-flaw.ts";
+import {
+  detectOfficeProtection,
+  diagnoseOfficeFailure,
+  hasEquations,
+  hasLinkedPicture,
+} from "./office-flaw.ts";
 import { hasReplacedFont, writeOfficeFonts } from "./office-fonts.ts";
 import type { PdfConverters } from "./pdf-converters.ts";
 import { readStatedPages } from "./stated-pages.ts";
@@ -44,11 +49,11 @@ function writeProfile(locale: string): void {
 
 const defaultPlace = { locale: "en-GB", zone: "UTC" };
 
-/** Writes the file that LibreOffice opens, and returns the number of pages that it states. */
-function writeSource(bytes: Uint8Array): number | undefined {
+/** Writes the file that LibreOffice opens, and returns what it says of its layout. */
+function writeSource(bytes: Uint8Array): OfficeLayout {
   const isWorkbook = detectOfficeFormat(bytes)?.endsWith("spreadsheetml.sheet");
   writeFileSync(source, (isWorkbook && setWorkbookPaper(bytes)) || bytes);
-  return readStatedPages(bytes);
+  return { statedPages: readStatedPages(bytes), linkedPicture: hasLinkedPicture(bytes) };
 }
 
 export async function convertOfficeToPdf(
@@ -61,10 +66,11 @@ export async function convertOfficeToPdf(
   const protection = detectOfficeProtection(document);
   if (protection) return refuse(protection);
   // Without Math, LibreOffice leaves equations out and reports nothing.
-  if (lacksMath && hasEquations(document)) return refuse("document-format-not-supported");
+  if (lacksMath && hasEquations(document.slice(0, document.length)))
+    return refuse("document-format-not-supported");
   try {
     writeProfile(place.locale);
-    const statedPages = writeSource(document.slice(0, document.length));
+    const layout = writeSource(document.slice(0, document.length));
     const args = [
       `TZ=${place.zone}`,
       program,
@@ -84,7 +90,7 @@ export async function convertOfficeToPdf(
     if (isRefusal(output)) return output;
     output.close();
     const pdf = readFileSync(`${source}.pdf`);
-    onLayout?.({ statedPages, replacedFont: hasReplacedFont(pdf) });
+    onLayout?.({ ...layout, replacedFont: hasReplacedFont(pdf) });
     return [pdf];
   } catch (error) {
     // LibreOffice exits with 0 even when it converted nothing.

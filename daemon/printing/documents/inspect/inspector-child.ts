@@ -6,7 +6,12 @@ import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { Socket } from "node:net";
 import { getPriority, setPriority } from "node:os";
-import { type DocumentFacts, type DocumentFormat, toPrintFormat } from "../../../domain/jobs/document.ts";
+import {
+  type DocumentFacts,
+  type DocumentFormat,
+  type Reflow,
+  toPrintFormat,
+} from "../../../domain/jobs/document.ts";
 import { defined } from "../../../domain/defined.ts";
 import { sizeOfMedia } from "../../../domain/jobs/paper-size.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
@@ -343,12 +348,18 @@ async function inspectWithDriver(
   return { found: driver ? driver.describe(found, requests, white) : found, white };
 }
 
-function addReflow(facts: DocumentFacts, { statedPages, replacedFont }: OfficeLayout): DocumentFacts {
+function addReflow(
+  facts: DocumentFacts,
+  { statedPages, replacedFont, linkedPicture }: OfficeLayout,
+): DocumentFacts {
   const counted = facts.pages.length;
   const pages = statedPages && statedPages !== counted ? { stated: statedPages, counted } : undefined;
-  return pages || replacedFont
-    ? { ...facts, reflow: defined({ pages, replacedFont: replacedFont || undefined }) }
-    : facts;
+  const reflow: Reflow = defined({
+    pages,
+    replacedFont: replacedFont || undefined,
+    linkedPicture: linkedPicture || undefined,
+  });
+  return Object.keys(reflow).length > 0 ? { ...facts, reflow } : facts;
 }
 
 /** Reads the bytes of one document from the frame stream. */

@@ -176,13 +176,14 @@ export function createInspection(options: InspectionOptions): Inspection {
 
   const inspect = async (task: SizedTask, signal: AbortSignal) => {
     let avoid: PdfEngineName | undefined;
+    let failure: Refusal = refuse("document-unreadable");
     for (let attempt = 1; attempt <= maxAttempts; attempt++) {
       const inspector = await acquireInspector();
       try {
         const found = await inspector.inspect({ ...task, avoid, place: options.place?.() }, signal);
         if (isRefusal(found) && found.refused === "document-out-of-memory")
           throw new InspectorLost(undefined, true);
-        return found;
+        return isRefusal(found) && found.refused === "document-unreadable" ? failure : found;
       } catch (error) {
         if (closing) throw new Fault("overloaded", "inspection is closed", { retry: "later", cause: error });
         if (!(error instanceof InspectorLost)) throw error;
@@ -195,14 +196,14 @@ export function createInspection(options: InspectionOptions): Inspection {
           lackedMemory: error.lackedMemory,
         });
         if (error.lackedMemory) throw createMemoryFault("an inspector or its program was killed");
-        if (error.exceededMs && attempt === maxAttempts)
-          return refuse("document-too-large", { seconds: Math.ceil(error.exceededMs / 1000) });
+        if (error.exceededMs)
+          failure = refuse("document-too-large", { seconds: Math.ceil(error.exceededMs / 1000) });
         if (task.picture) break; // only one engine draws pictures
       } finally {
         await releaseInspector(inspector, task);
       }
     }
-    return refuse("document-unreadable");
+    return failure;
   };
 
   const refuseForMemory = (error: unknown): Refusal => {

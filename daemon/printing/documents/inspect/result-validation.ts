@@ -113,10 +113,14 @@ function parseFactsOrRefusal(value: unknown, maxPages: number): DocumentFacts | 
   };
 }
 
-const parseReflow = ({ pages, replacedFont }: Record<string, unknown>, counted: number): Reflow =>
+const parseReflow = (
+  { pages, replacedFont, linkedPicture }: Record<string, unknown>,
+  counted: number,
+): Reflow =>
   defined({
     pages: isObject(pages) && isCount(pages["stated"]) ? { stated: pages["stated"], counted } : undefined,
     replacedFont: replacedFont === true || undefined,
+    linkedPicture: linkedPicture === true || undefined,
   });
 
 function parseMixedSizes(value: unknown): OddSizeFacts {

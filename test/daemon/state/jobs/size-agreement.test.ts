@@ -1,6 +1,7 @@
 // Tests what people are told when pages change size, and which releases must wait for their agreement.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { planPrint } from "../../../../daemon/domain/jobs/conversion-plan.ts";
 import { findChangedTerms } from "../../../../daemon/domain/jobs/job-rerouting.ts";
 import { selectablePapers } from "../../../../daemon/domain/jobs/paper-size.ts";
 import type { Quote } from "../../../../daemon/domain/jobs/price.ts";
@@ -92,6 +93,16 @@ for (const [what, job] of Object.entries(fitted))
     assert.equal(quoteOf(job).resized, undefined);
     assert.equal(verdictOf(sendSizedJob(job).release({ by: byBox })), "prints");
   });
+
+test("fitted slides end a quarter of an inch before the edges of A4", () => {
+  const { world, capabilities, release } = sendSizedJob({ pages: [[339, 191]], across: true });
+  const reserved = release({ by: byBox });
+  assert.ok(!isRefusal(reserved));
+  const { ticket, facts } = world.reader.get(keys.reservation(reserved.id)) ?? assert.fail();
+  const plan = planPrint(ticket, facts, "application/pdf", capabilities, ["ghostscript"]);
+  assert.ok(!("lacks" in plan));
+  assert.equal(Math.round(297 * (plan.making?.zoom ?? 1)), 284);
+});
 
 test("a scan of A3 is reduced without a question, and its owner is told", () => {
   const scan: SizedJob = { pages: [[297, 420]], format: "image/tiff" };

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { after, test } from "node:test";
 import { isRefusal, refuse } from "../../../../../daemon/domain/refusal.ts";
+import { hasLinkedPicture } from "../../../../../daemon/printing/documents/convert/office-flaw.ts";
 import { officeLocale } from "../../../../../daemon/printing/documents/convert/office-locale.ts";
 import { convertOfficeToPdf } from "../../../../../daemon/printing/documents/convert/office-pdf.ts";
 import { readStatedPages } from "../../../../../daemon/printing/documents/convert/stated-pages.ts";
@@ -132,6 +133,25 @@ test("Word's default fonts keep their widths and the height of their lines, with
   }
 });
 
+test("a font without a substitute and a picture that is only linked are noticed", { skip }, async () => {
+  const header = '<a:blip r:link="rId1"/>';
+  const { facts } = await print(
+    wordDocument(wordLine("Hello", "Segoe Script"), 1, [["word/header1.xml", header]]),
+  );
+  assert.deepEqual(facts.reflow, { replacedFont: true, linkedPicture: true });
+});
+
+test("a picture counts as linked only if the file has no copy of it", () => {
+  const parts = [
+    ["ppt/slides/slide2.xml", '<a:blip r:link="rId1"/>', true],
+    ["word/document.xml", '<a:blip r:embed="rId2" r:link="rId1"/>', false],
+    ["content.xml", '<draw:image xlink:href="../logo.png"/>', true],
+    ["content.xml", '<draw:image xlink:href="Pictures/logo.png"/>', false],
+  ] as const;
+  for (const [name, xml, isLinked] of parts)
+    assert.equal(hasLinkedPicture(zipFile([[name, xml]])), isLinked, xml);
+});
+
 test("in France a sheet has French dates and numbers, and is on A4 unless it names its paper", {
   skip,
 }, async () => {
@@ -163,6 +183,7 @@ test("documents are laid out for the place's region, in the box's language where
   assert.equal(localesOf({ region: "US" }), "en-US en-US");
   assert.equal(localesOf({ region: "DE" }), "de-DE de-DE");
   assert.equal(localesOf({ region: "SG" }), "en-GB en-GB");
+  assert.equal(localesOf({ region: "PY" }), "fr-FR en-GB");
 });
 
 test("the stated number of pages is read from Word's two formats, OpenDocument and RTF", () => {
