@@ -1,6 +1,9 @@
 // What previews share. A preview carries out the act itself, as a rehearsal.
 import type { Core } from "../core.ts";
 import { isOverLimit } from "../domain/access/approval.ts";
+import { isRefusal } from "../domain/refusal.ts";
+import type { Language } from "../words/index.ts";
+import { refusalSentence } from "../words/refusal-sentence.ts";
 import type { ActSize } from "./approvals/request-size.ts";
 
 /** Who carries out an import, and whether it is only rehearsed. */
@@ -12,6 +15,14 @@ export const rehearse = <C extends Core>(core: C): C & Importing => ({
   accounting: core.accounting.rehearse(),
   isRehearsal: true,
 });
+
+/** Says why a rehearsed act was refused, if it was. */
+export const toRefusalField = (
+  { currency, zone }: Core,
+  outcome: unknown,
+  language: Language,
+): { refusal?: string } =>
+  isRefusal(outcome) ? { refusal: refusalSentence(language, outcome, currency, zone) } : {};
 
 export const markIfHeld = ({ accounting }: Core, size: ActSize): { needsApproval?: true } =>
   isOverLimit(accounting.query({ name: "approval-rule" }), size) ? { needsApproval: true } : {};

@@ -232,8 +232,11 @@ export type Lock = "document" | "pin";
 /**
  * Returns which secret a job needs next: the document's password, then the PIN. Undefined if it needs none.
  */
-export const lockOf = ({ document, pin }: Pick<Job, "document" | "pin">): Lock | undefined =>
-  document?.problem === "document-password-error" ? "document" : pin === undefined ? undefined : "pin";
+export function lockOf({ document, pin, order }: Pick<Job, "document" | "pin" | "order">): Lock | undefined {
+  if (document?.problem === "document-password-error") return "document";
+  // The owner typed the PIN to place the order. It protects the job again if the order ends unprinted.
+  return pin === undefined || order !== undefined ? undefined : "pin";
+}
 
 type CarriedFields = Pick<
   Job,

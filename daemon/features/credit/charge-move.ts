@@ -8,6 +8,7 @@ import { listPriceOfCharge, movedChargeId, payerOfCharge } from "../../domain/mo
 import { type Purse, payingAccount } from "../../domain/limits/purse.ts";
 import { orderOfCharge } from "../../domain/money/refund-amount.ts";
 import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { rehearse } from "../../http/previews.ts";
 import { chargesOfJob, type JobCharge, listChargeHistory } from "./job-refund-lookup.ts";
 import type { MovedChargeView } from "./routes/refunds.ts";
 
@@ -44,6 +45,27 @@ function describeMove(core: Core, found: JobCharge | undefined, purse: Purse): M
   return { charge: id, from, purse: to, givenBack: replaced?.whole.paid ?? zero, charged: whole.paid };
 }
 
+const bookMove = ({ accounting }: Core, found: JobCharge, { purse, reason }: MoveBody, by: Actor) =>
+  accounting.execute({
+    name: "move-charge",
+    by,
+    id: refundCommandId(found.id),
+    user: found.whole.user,
+    reservation: found.id,
+    purse,
+    reason,
+    ...defined({ order: orderOfCharge(found.charge) }),
+  });
+
+/** Rehearses the move of a job's first charge that is not refunded. */
+export async function tryMove(core: Core, job: JobId, purse: Purse, by: Actor): Promise<object | Refusal> {
+  const ending = core.books.endedJob(job);
+  const found = ending && chargesOfJob(core, ending).find(({ refund }) => !refund);
+  return found
+    ? bookMove(rehearse(core), found, { purse, reason: "preview" }, by)
+    : refuse("charge-not-movable");
+}
+
 /** A request for a move that was already made gets the same answer, and moves nothing. */
 export async function moveCharge(
   core: Core,
@@ -56,16 +78,7 @@ export async function moveCharge(
     describeMove(core, findCharge(core, job, movedChargeId(found.id)), purse);
   const made = findResult() ?? (charge === undefined ? describeMove(core, found, purse) : undefined);
   if (made) return made;
-  const outcome = await core.accounting.execute({
-    name: "move-charge",
-    by,
-    id: refundCommandId(found.id),
-    user: found.whole.user,
-    reservation: found.id,
-    purse,
-    reason,
-    ...defined({ order: orderOfCharge(found.charge) }),
-  });
+  const outcome = await bookMove(core, found, { purse, reason }, by);
   if (isRefusal(outcome) && outcome.refused !== "command-conflict") return outcome;
   await core.catchUp();
   return findResult() ?? refuse("charge-not-movable", { gone: 1 });

@@ -23,10 +23,17 @@ const countRecipients = ({ accounting }: Core, { to }: Gift): number =>
 export const measureGift = (core: Core, gift: Gift): ActSize =>
   creditSize(gift.amount, countRecipients(core, gift));
 
+/** The form asks at each keystroke, and a unit may have thousands of members. They are all open and within reach. */
+const maxRehearsedMembers = 16;
+
 /** Says what a gift will cost if all of it is spent, by rehearsing it. */
 export async function priceGift(core: Core, gift: Gift, request: ActRequest): Promise<GiftCost | Refusal> {
-  const given = await offerGift(rehearse(core), { reason: "preview", ...gift }, request);
-  return isRefusal(given) ? given : { people: given.done.length, total: given.total, until: given.until };
+  const all = await listRecipients(core, gift);
+  const users = "users" in gift.to ? [...all] : all.slice(0, maxRehearsedMembers);
+  const given = await offerGift(rehearse(core), { reason: "preview", ...gift, to: { users } }, request);
+  if (isRefusal(given)) return given;
+  const people = given.done.length === 0 ? 0 : all.length - given.failed.length;
+  return { people, total: gift.amount * people, until: given.until };
 }
 
 /** Books one grant for each recipient. Their ids derive from the request's, so a repeat gives nothing twice. */
@@ -41,7 +48,8 @@ export async function offerGift(
   if (amount <= 0) return badInput("amount", "positive");
   const users = await listRecipients(core, order);
   if (users.length === 0) return badInput("to", "no-members");
-  const cost = shown === undefined ? undefined : await priceGift(core, order, request);
+  const isForAll = shown === undefined || shown === amount * users.length;
+  const cost = isForAll ? undefined : await priceGift(core, order, request);
   if (isRefusal(cost)) return cost;
   if (cost && shown !== cost.total) return badInput("to", "cost-changed", { total: cost.total });
   const result = await bookForRecipients(core, users, request, (id, user) =>

@@ -10,7 +10,7 @@ export {
   type SiteTime,
   undoCredit,
 } from "./credit-booking.ts";
-export { measureMove, moveCharge } from "./charge-move.ts";
+export { measureMove, moveCharge, tryMove } from "./charge-move.ts";
 export { buildCreditBreakdown, describeMovementReason } from "./credit-breakdown-view.ts";
 export { measureGroupJoin } from "./grant-approval-size.ts";
 export { handlers } from "./handlers.ts";

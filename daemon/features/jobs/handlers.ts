@@ -6,11 +6,13 @@ import { defaultDeletionReason, type Job } from "../../domain/jobs/job.ts";
 import { money } from "../../domain/money/money.ts";
 import { isRefusal } from "../../domain/refusal.ts";
 import { withUser } from "../../http/find-user.ts";
+import { toRefusalField } from "../../http/previews.ts";
 import type { Handlers } from "../../http/handler.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import {
   jobDetailsOf,
   measureMove,
+  tryMove,
   moveCharge,
   planRefund,
   refundJob,
@@ -122,8 +124,13 @@ export const handlers: Handlers<typeof routes, JobsContext> = {
 
   "GET /api/v1/jobs": (context, { query, language }) => listJobs(context, query, language),
 
-  "GET /api/v1/jobs/{job}": (context, { params, query, language }) =>
-    describeJob(context, params.job, language, query.printer),
+  "GET /api/v1/jobs/{job}": async (context, { params, query, language, by }) => {
+    const job = await describeJob(context, params.job, language, query.printer);
+    if (isRefusal(job) || query.payer === undefined) return job;
+    const id = resolveEndedJobId(context, params.job);
+    const tried = isRefusal(id) ? id : await tryMove(context, id, query.payer, by);
+    return { ...job, ...toRefusalField(context, tried, language) };
+  },
 
   "PUT /api/v1/jobs/{job}/refund": {
     amount: (context, { params, body }) => {

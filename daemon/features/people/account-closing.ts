@@ -5,7 +5,9 @@ import { isClockInDoubt } from "../../domain/boxes/clock-trust.ts";
 import type { BoxId } from "../../domain/ids.ts";
 import { isHeld } from "../../domain/jobs/job.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
-import { isRefusal, refuse } from "../../domain/refusal.ts";
+import type { Payment } from "../../domain/money/payment.ts";
+import { checkNoOpenMoney } from "../../domain/people/erasure-blockers.ts";
+import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
 import type { User } from "../../domain/people/user.ts";
 import type { Log } from "../../runtime/log.ts";
 import { runEvery, type ScheduledTask } from "../../runtime/periodic-tasks.ts";
@@ -38,6 +40,39 @@ export async function closeUser(
     jobs: jobs.slice(0, maxJobsPerClose),
     reason,
   });
+}
+
+/** Closes an account that is about to be erased. Refused while it has unsettled money. */
+export async function closeForErasure(
+  accounting: Store,
+  user: User,
+  by: Actor,
+  payments: readonly Payment[],
+  now: number,
+): Promise<Refusal | undefined> {
+  const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: user.id }) ?? {};
+  // Credit that is set aside at boxes is taken back once the account is closed.
+  const money = { own: own - debt, reserved, lent: 0, payments };
+  const open = checkNoOpenMoney(user.name || user.login || user.id, money, now);
+  if (open || user.closed) return open;
+  const closed = await closeUser(accounting, user, by, "erased");
+  if (isRefusal(closed)) return closed;
+  // A box whose state lags behind the closing might also miss a payment that began just before it.
+  return accounting.query({ name: "user", id: user.id })?.closed
+    ? undefined
+    : refuse("changed-meanwhile", { kind: "user", name: user.login });
+}
+
+/** Rehearses an erasure, without the names and records that it deletes. */
+export async function tryErasure(core: Core, user: User, by: Actor): Promise<object | undefined> {
+  const accounting = core.accounting.rehearse();
+  const payments = accounting.query({ name: "payments", user: user.id });
+  const erasure = { user: user.id, marks: { salt: "", hashes: [] }, tokens: [], sessions: [] };
+  const outcome =
+    (await closeForErasure(accounting, user, by, payments, core.clock.now())) ??
+    (await accounting.execute({ name: "erase-user", by, ...erasure }));
+  // The real erasure recalls what is set aside at boxes.
+  return isRefusal(outcome) && outcome.with?.["lent"] ? undefined : outcome;
 }
 
 const closeEveryMs = 60_000;

@@ -8,13 +8,14 @@ import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../domai
 import { noSuchUser, withActiveOrClosedUser, withUser } from "../../http/find-user.ts";
 import type { Caller, Handlers } from "../../http/handler.ts";
 import { encodeCursor, type ListQuery, paginateRows, parseListQuery } from "../../http/lists.ts";
+import { toRefusalField } from "../../http/previews.ts";
 import { finishInTurns, mapInTurns } from "../../runtime/event-loop.ts";
 import type { Outcome } from "../../state/commands.ts";
 import { loginChangesFrom } from "../../state/feature-levels.ts";
 import { linkOrigin } from "../network/index.ts";
 import { buildPersonalUri, listQueueAddresses } from "../printers/index.ts";
 import { buildSessionView, openSession } from "../sign-in/index.ts";
-import { closeUser } from "./account-closing.ts";
+import { closeUser, tryErasure } from "./account-closing.ts";
 import { previewUserAct } from "./act-preview.ts";
 import { actOnUsers, amountOfUserAct, measureUserAct } from "./bulk-user-actions.ts";
 import { addCard, toStoredCard } from "./cards.ts";
@@ -294,8 +295,11 @@ export const handlers: Handlers<typeof routes, PeopleContext> = {
     };
   },
 
-  "GET /api/v1/users/{login}": (context, { params, by }) =>
-    withActiveOrClosedUser(context, params.login, (user) => buildUserDetails(context, user, by)),
+  "GET /api/v1/users/{login}": (context, { params, query, by, language }) =>
+    withActiveOrClosedUser(context, params.login, async (user) => ({
+      ...buildUserDetails(context, user, by),
+      ...toRefusalField(context, query.erasure && (await tryErasure(context, user, by)), language),
+    })),
 
   "PATCH /api/v1/users/{login}": (context, { params, body, by }) =>
     withUser(context, params.login, async (user) => {

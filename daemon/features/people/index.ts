@@ -13,7 +13,7 @@ import { Registration } from "./registration.ts";
 import type { PeopleService } from "./service.ts";
 import { Visits } from "./visits.ts";
 
-export { closeUser } from "./account-closing.ts";
+export { closeForErasure, closeUser } from "./account-closing.ts";
 export type { CardBinding } from "./card-enrolment-at-terminal.ts";
 export type { CardReading } from "./card-enrolment-from-web.ts";
 export { handlers } from "./handlers.ts";

@@ -5,17 +5,17 @@ import { join } from "node:path";
 import type { Accounting } from "../../accounting.ts";
 import { hashUserIdentifiers } from "../../books/index.ts";
 import type { Core } from "../../core.ts";
-import { checkNoOpenMoney, isOpenPayment } from "../../domain/people/erasure-blockers.ts";
+import { isOpenPayment } from "../../domain/people/erasure-blockers.ts";
 import type { CommandId, UserId } from "../../domain/ids.ts";
 import type { Actor } from "../../domain/money/ledger.ts";
 import { money } from "../../domain/money/money.ts";
 import type { Payment } from "../../domain/money/payment.ts";
 import type { RefundRequest } from "../../domain/money/refund-request.ts";
-import { isRefusal, type Refusal, refuse } from "../../domain/refusal.ts";
+import { isRefusal, type Refusal } from "../../domain/refusal.ts";
 import { listIdentifiers, type User } from "../../domain/people/user.ts";
 import { replaceFile } from "../../runtime/files.ts";
 import { createSerialQueue } from "../../runtime/serial-queue.ts";
-import { closeUser } from "../people/index.ts";
+import { closeForErasure } from "../people/index.ts";
 import { listComputerNames, listUntaggedAddresses } from "./other-names.ts";
 import { judgeSpellings } from "./spellings.ts";
 
@@ -57,25 +57,10 @@ export async function eraseUser(
       : accounting
           .query({ name: "payments", user: user.id })
           .filter((payment) => isOpenPayment(payment, now));
-  const { own = 0, debt = 0, reserved = 0 } = accounting.query({ name: "user-credit", user: user.id }) ?? {};
-  // Check for unsettled money before closing the account. Credit that was set aside for individual boxes is
-  // ignored here (`lent: 0`), because it is taken back from those boxes once the account is closed.
-  const open = checkNoOpenMoney(
-    user.name || user.login || user.id,
-    { own: own - debt, reserved, lent: 0, payments: findPayments() },
-    now,
-  );
-  if (open) return open;
   // Closing the account deletes these.
   const taught = accounting.query({ name: "taught-names", user: user.id }).map(({ named }) => named);
-  if (!user.closed) {
-    const closed = await closeUser(accounting, user, by, "erased");
-    if (isRefusal(closed)) return closed;
-    // This box's copy of the state can lag behind. If it does not show the account as closed yet, it might
-    // also be missing a payment that began just before the account was closed, so refuse the erasure for now.
-    if (!accounting.query({ name: "user", id: user.id })?.closed)
-      return refuse("changed-meanwhile", { kind: "user", name: user.login });
-  }
+  const refused = await closeForErasure(accounting, user, by, findPayments(), now);
+  if (refused) return refused;
   const tokens = accounting.query({ name: "queue-tokens", user: user.id }).map(({ id }) => id);
   const sessions = accounting.query({ name: "sessions", user: user.id }).map(({ id }) => id);
   // Skip logins that now belong to another user, whose records must stay intact.

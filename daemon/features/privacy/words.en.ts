@@ -34,7 +34,6 @@ export const privacy = {
   "privacy.erase.what": "Name, e-mail, cards and titles are deleted for good.",
   "privacy.erase.totals": "Page counts and amounts stay, without a name.",
   "privacy.erase.backups": "Backups may still hold them until {day}. Please tell them.",
-  "privacy.erase.credit": "Pay back the remaining {amount} first.",
   "privacy.erase.typed": "This cannot be undone. Type {login} to erase",
   "privacy.erase.act": "Erase {login}",
   "privacy.erased": "Erased. Backups no longer hold their data after {day}.",

@@ -38,7 +38,6 @@ export const privacy: Translation<typeof english> = {
   "privacy.erase.totals": "Les nombres de pages et les montants restent, sans nom.",
   "privacy.erase.backups":
     "Les sauvegardes peuvent encore les contenir jusqu'au {day}. Informez-en la personne.",
-  "privacy.erase.credit": "Remboursez d'abord les {amount} restants.",
   "privacy.erase.typed": "C'est irréversible. Tapez {login} pour effacer",
   "privacy.erase.act": "Effacer {login}",
   "privacy.erased": "Effacement terminé. Les sauvegardes ne contiennent plus ses données après le {day}.",

@@ -24,18 +24,23 @@ export function* answerPriceQueries(
       const printers = asked.map(({ printer }) => printer);
       return stoppedAfter === undefined ? { job, ticket, printers } : { job, stoppedAfter, printers };
     });
-    const explain = (isPaid: boolean) =>
-      accounting.query({ name: "explain-many-releases", jobs, depth: "first-ways", isPaid });
-    let explanations = (yield* explain(false)).flat();
-    // If nothing prints without paying, the amount to pay has to do for all.
-    if (jobs.length > 1 && explanations.every(({ refusal }) => refusal))
-      explanations = (yield* explain(true)).flat();
+    const explain = (some: typeof jobs, isPaid: boolean) =>
+      accounting.query({ name: "explain-many-releases", jobs: some, depth: "first-ways", isPaid });
+    const unpaid = yield* explain(jobs, false);
+    // What prints without paying keeps its price. The amount to pay has to do for all the others after it.
+    const short = jobs.filter((_, n) => unpaid[n]?.every(({ refusal }) => refusal));
+    const order = [...jobs.filter((job) => !short.includes(job)), ...short];
+    const paid = jobs.length > 1 && short.length > 0 ? yield* explain(order, true) : [];
+    const explanations = jobs.flatMap(
+      (job, n) => (short.includes(job) ? paid[order.indexOf(job)] : undefined) ?? unpaid[n] ?? [],
+    );
+    const before = unpaid.flat();
     // The credit is that before the first job, because the terminal adds up the prices itself.
     const credits = new Map<string | undefined, Explanation["credit"]>();
     for (const [n, query] of byJob.flat().entries()) {
       const explanation = explanations[n] as Explanation;
       const owner = accounting.query({ name: "job", id: query.job })?.sender.user;
-      if (!credits.has(owner)) credits.set(owner, explanation.credit);
+      if (!credits.has(owner)) credits.set(owner, before[n]?.credit);
       answers.set(query, toPriceAnswer({ ...explanation, ...defined({ credit: credits.get(owner) }) }));
     }
   }

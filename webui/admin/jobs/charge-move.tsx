@@ -8,7 +8,7 @@ import type { JobMoney } from "../../../daemon/features/credit/routes/refunds.ts
 import type { JobView } from "../../../daemon/features/jobs/routes/jobs.ts";
 import { purseLabel } from "../../../daemon/words/purses.ts";
 import { useApiAction } from "../../shared/actions.ts";
-import { Hint } from "../../shared/states.tsx";
+import { ErrorAlert, Hint } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
 import { ReasonInput } from "../parts/reason-input.tsx";
 
@@ -39,6 +39,11 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
     ({ purse }) => purse !== movable?.purse,
   );
   const purse = (payers.find((each) => each.purse === chosen) ?? payers[0])?.purse;
+  const { data: trial } = useApi("GET /api/v1/jobs/{job}", {
+    params: { job: id },
+    query: { payer: purse ?? "credit" },
+    enabled: isOpen && !move.isPending,
+  });
   if (!movable || !data || purse === undefined) return null;
   if (!isOpen)
     return (
@@ -46,7 +51,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
         {say("move.open")}
       </Button>
     );
-  const isReady = reason.trim() !== "";
+  const isReady = reason.trim() !== "" && !trial?.refusal;
   return (
     <Form
       action={move}
@@ -66,6 +71,7 @@ export function ChargeMove({ job }: { readonly job: JobView & JobMoney }) {
         ))}
       </Radio.Group>
       <Hint>{say("move.hint")}</Hint>
+      {trial?.refusal && !move.error && <ErrorAlert>{trial.refusal}</ErrorAlert>}
       <ReasonInput {...form.bind("reason")} disabled={move.isPending} />
       <FormFoot label={say("move.act", { amount: money(movable.amount) })} w="fit-content" row={false} />
     </Form>

@@ -33,7 +33,7 @@ export function GiftForm({ to, done }: FormProps) {
     retry: false,
   });
   const give = useGift(done);
-  const isReady = cost !== undefined && reason.trim() !== "";
+  const isReady = cost !== undefined && cost.people > 0 && reason.trim() !== "";
   return (
     <Form
       action={give}

@@ -9,6 +9,7 @@ import { apiUrl } from "../../shared/api.ts";
 import { DownloadLink } from "../../shared/buttons.tsx";
 import { useFields } from "../../shared/fields.ts";
 import { Form, FormFoot, TextField } from "../../shared/form.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { useSession } from "../../shared/session.tsx";
 import { dayMs } from "../../shared/time-units.ts";
 import { useWords } from "../../shared/words.tsx";
@@ -38,25 +39,22 @@ export function AccountPrivacy({ user }: { readonly user: UserView }) {
 }
 
 function ErasureForm({ user }: { readonly user: UserView }) {
-  const { say, money, language } = useWords();
+  const { say, language } = useWords();
   const formatDate = (at: number): string => formatDay(language, at);
   const form = useFields({ typed: "" });
   const { typed } = form.values;
   const [now] = useState(() => Date.now());
   const { data: retention } = useQuery(privacyQuery);
-  const remove = useApiAction("DELETE /api/v1/users/{login}/data", {
-    params: { login: user.closed ? user.id : user.login },
+  const params = { login: user.closed ? user.id : user.login };
+  const { data: trial, isPending } = useApi("GET /api/v1/users/{login}", {
+    params,
+    query: { erasure: true },
   });
+  const remove = useApiAction("DELETE /api/v1/users/{login}/data", { params });
   if (remove.data)
     return <Text role="status">{say("privacy.erased", { day: formatDate(remove.data.backupsEnd) })}</Text>;
-  if (user.debt !== undefined)
-    return (
-      <Alert color="yellow">
-        {say("refused.credit-left.debt", { name: user.name, debt: money(user.debt) })}
-      </Alert>
-    );
-  if (user.own > 0)
-    return <Alert color="yellow">{say("privacy.erase.credit", { amount: money(user.own) })}</Alert>;
+  if (trial?.refusal && !remove.isPending) return <Alert color="yellow">{trial.refusal}</Alert>;
+  if (isPending) return null;
   const isTyped = typed.normalize("NFC").trim().toLowerCase() === user.login;
   return (
     <Form action={remove} isReady={isTyped} gap="sm">

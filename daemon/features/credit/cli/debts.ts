@@ -19,11 +19,11 @@ const options = {
 
 export const debtCommands = noun("debt", [
   command("list", {
-    options: { all: flag("debts.all").default(true) },
+    options: { all: flag("debts.all").default(false) },
     route: "GET /api/v1/debts",
-    show: ({ say, money, table }, { people, count, total }) =>
+    show: ({ say, money, table }, { people, count, total }, { all }) =>
       count === 0
-        ? say("debts.none")
+        ? [say(all ? "debts.none" : "debts.none-former"), !all && say("debts.more")]
         : [
             table(people, [
               ["cli.head.login", "login"],
@@ -34,6 +34,7 @@ export const debtCommands = noun("debt", [
             ]),
             count > people.length && say("cli.and-more", { n: count - people.length }),
             say("debts.total", { n: count, amount: money(total) }),
+            !all && say("debts.more"),
           ],
   }),
   command("paid <login>", { options, run: (context, args) => settleDebt(context, "paid", args) }),

@@ -15,6 +15,8 @@ export const debts = {
   "debts.hint": "Record a payment, or write off what won't be paid.",
   "debts.all": "Include current users",
   "debts.none": "No debts.",
+  "debts.none-former": "No guest or former user owes money.",
+  "debts.more": "Add --all to see what current users owe.",
   "debts.none.hint": "People who owe money will appear here.",
   "debts.total": { one: "{n} person owes {amount}.", other: "{n} people owe {amount}." },
   "debts.standing": "Status",

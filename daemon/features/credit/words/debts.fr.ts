@@ -18,6 +18,8 @@ export const debts: Translation<typeof english> = {
   "debts.hint": "Notez un règlement, ou passez la somme en perte.",
   "debts.all": "Inclure les utilisateurs actuels",
   "debts.none": "Aucun impayé.",
+  "debts.none-former": "Aucun impayé d'invité ni de personne partie.",
+  "debts.more": "Ajoutez --all pour voir ce que doivent les utilisateurs actuels.",
   "debts.none.hint": "Les personnes qui doivent de l'argent apparaîtront ici.",
   "debts.total": { one: "{n} personne doit {amount}.", other: "{n} personnes doivent {amount}." },
   "debts.standing": "Situation",

@@ -8,6 +8,7 @@ import {
   type ReroutingObstacle,
 } from "../../../domain/jobs/job-rerouting.ts";
 import { listPriceOf } from "../../../domain/limits/offered-pages.ts";
+import type { LongWork } from "../../../domain/long-work.ts";
 import type { Quote } from "../../../domain/jobs/price.ts";
 import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { listOmittedOptions } from "../../../domain/jobs/ticket-adaptation.ts";
@@ -97,6 +98,30 @@ export function judgeJob(context: JobsContext, job: Job, route: Route, known?: C
   const { asks, approvers } = quote.ruled ?? {};
   const isAnswered = asks === undefined || (job.agreed && asks === consent.quote.ruled?.asks);
   return isAnswered && (!approvers || job.approvals) ? { consent, queue, quote } : "needs-answer";
+}
+
+interface JudgedJob {
+  readonly job: Job;
+  readonly judgement: Judgement;
+}
+
+/** Decides the releases of the allowed jobs in their order. One that is at its printer has its money and pages. */
+export function* judgeTogether(
+  { accounting }: Pick<JobsContext, "accounting">,
+  judged: readonly JudgedJob[],
+  to: PrinterName,
+): LongWork<JudgedJob[]> {
+  const held = judged.flatMap(({ job, judgement }) =>
+    isAllowed(judgement) && isHeld(job) ? { job: job.id, printers: [to], queue: judgement.queue } : [],
+  );
+  const explained = yield* accounting.query({ name: "explain-many-releases", jobs: held, depth: "verdict" });
+  const byJob = new Map(held.map(({ job }, n) => [job, explained[n]?.[0]]));
+  return judged.map(({ job, judgement }): JudgedJob => {
+    const found = byJob.get(job.id);
+    if (!found || !isAllowed(judgement)) return { job, judgement };
+    const isDearer = (found.quote?.total ?? 0) > judgement.consent.maxPrice;
+    return { job, judgement: found.refusal ?? (isDearer ? "dearer" : judgement) };
+  });
 }
 
 /** Refuses a job whose release would fail for lack of another box, so that it is not canceled in vain. */

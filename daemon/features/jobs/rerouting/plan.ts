@@ -6,14 +6,14 @@ import { isPrinterStalled } from "../../../domain/printers/pool.ts";
 import type { Printer } from "../../../domain/printers/printing.ts";
 import { isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { mayChangePrinter } from "../../../domain/access/role-permissions.ts";
-import { mapInTurns } from "../../../runtime/event-loop.ts";
+import { finishInTurns, mapInTurns } from "../../../runtime/event-loop.ts";
 import { type Language, say } from "../../../words/index.ts";
 import { refusalSentence } from "../../../words/refusal-sentence.ts";
 import { listCurrentAlerts } from "../../printers/index.ts";
 import { buildCommonJobFields } from "../job-view.ts";
 import { maxReroutedJobs, type ReroutedJobView, type ReroutingPlanView } from "../routes/rerouting.ts";
 import type { JobsContext } from "../service.ts";
-import { isAllowed, type Judgement, judgeJob, type Route, readBoxStops } from "./judgement.ts";
+import { isAllowed, type Judgement, judgeJob, judgeTogether, type Route, readBoxStops } from "./judgement.ts";
 
 /** Limits the work of a proposal, which prices the jobs at each of the printers that it compares. */
 const maxComparedPrinters = 8;
@@ -73,9 +73,7 @@ export async function planRerouting(
     .sort((a, b) => scoreLikeness(b, source) - scoreLikeness(a, source));
   const nearby = targets.filter(({ site }) => site === targets[0]?.site).slice(0, maxComparedPrinters);
   const to = chosen ?? (await pickBestTarget(context, waiting.slice(-maxReroutedJobs), origin, nearby));
-  const judged = to
-    ? await mapInTurns(waiting, (job) => ({ job, judgement: judgeJob(context, job, { ...origin, to }) }))
-    : [];
+  const judged = to ? await judgeAll(context, waiting, { ...origin, to }) : [];
   // The list is cut at `maxReroutedJobs`, so the jobs that can be sent come first.
   judged.sort((a, b) => Number(isAllowed(b.judgement)) - Number(isAllowed(a.judgement)));
   return {
@@ -86,6 +84,11 @@ export async function planRerouting(
       .slice(0, maxReroutedJobs)
       .map(({ job, judgement }) => toReroutedJobView(context, job, judgement, language)),
   };
+}
+
+async function judgeAll(context: JobsContext, jobs: readonly Job[], route: Route) {
+  const judged = await mapInTurns(jobs, (job) => ({ job, judgement: judgeJob(context, job, route) }));
+  return finishInTurns(judgeTogether(context, judged, route.to));
 }
 
 /** The site counts most, then a shared group of printers, then the prices, then colour. */

@@ -247,14 +247,18 @@ export const jobRoutes = defineRoutes("jobs", {
   },
   "GET /api/v1/jobs/{job}": {
     summary: {
-      en: "One job, even a finished one. `printer`: price it for that printer instead of the cheapest",
-      fr: "Une impression, même terminée. `printer` : calculer son prix sur cette imprimante plutôt que sur la moins chère",
+      en: "One job, even a finished one. `printer`: price it for that printer instead of the cheapest. `payer`: say in `refusal` why its charge cannot move there",
+      fr: "Une impression, même terminée. `printer` : calculer son prix sur cette imprimante plutôt que sur la moins chère. `payer` : dire dans `refusal` pourquoi son débit ne peut y être réimputé",
     },
     who: "operator",
     permission: "jobs.see",
     params,
-    query: z.strictObject({ printer: printerName.exactOptional() }),
-    answer: jobView.extend({ places: z.array(jobPlace).exactOptional(), ...jobMoney.shape }),
+    query: z.strictObject({ printer: printerName.exactOptional(), payer: purse.exactOptional() }),
+    answer: jobView.extend({
+      places: z.array(jobPlace).exactOptional(),
+      refusal: z.string().exactOptional(),
+      ...jobMoney.shape,
+    }),
   },
   "PUT /api/v1/jobs/{job}/refund": {
     summary: {

@@ -89,6 +89,7 @@ export const userView = z
     /** The groups that the person is in through their department or through other groups. */
     inheritedGroups: z.array(z.string()).exactOptional(),
     closed: z.boolean(),
+    refusal: z.string().exactOptional(),
     version,
     balance: moneyOut,
     reserved: moneyOut,
@@ -168,10 +169,14 @@ export const userRoutes = defineRoutes("people", {
     answer: z.object({ users: z.array(userView), ...pageView }),
   },
   "GET /api/v1/users/{login}": {
-    summary: { en: "One person", fr: "Une personne" },
+    summary: {
+      en: "One person. `erasure`: say in `refusal` why they cannot be erased",
+      fr: "Une personne. `erasure` : dire dans `refusal` ce qui empêche de l'effacer",
+    },
     who: "operator",
     permission: "people.see",
     params,
+    query: z.object({ erasure: queryBoolean.exactOptional() }),
     answer: userView,
   },
   "PATCH /api/v1/users/{login}": {

@@ -125,9 +125,8 @@ function placeOrder(command: Command<"place-order">, view: View): PrintRoomOrder
   const person = view.get(keys.user(user));
   const activityRefusal = person && checkActivityChosen(view, person, job);
   if (activityRefusal) return activityRefusal;
-  // Its owner hands the document over, so neither their PIN nor their computer holds it back any longer.
-  const { pin: _pin, ...handed } = job;
-  const ordered = toHeldJob({ ...handed, heldByClient: false, ticket, order: id });
+  // Its owner hands the document over, so their computer no longer holds it back.
+  const ordered = toHeldJob({ ...job, heldByClient: false, ticket, order: id });
   const refused = person && checkOrder(view, person, ordered);
   if (refused) return refused;
   view.put(keys.job(job.id), ordered);

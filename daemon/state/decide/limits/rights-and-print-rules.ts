@@ -194,9 +194,22 @@ export function applyRules(view: TimedReader, parts: RuleParts): RuleOutcome {
   return { ...outcome, watermark, applied: [...outcome.applied, ...added] };
 }
 
-/** A refusal may send people to the print room. A rule on quotas would be set off by the order's own pages. */
-const holdsForOrders = ({ when, action }: Rule): boolean =>
-  action.do !== "refuse" && action.do !== "redirect" && !testsQuota(when);
+/**
+ * A refusal may send people to the print room. A rule on quotas would be set off by the order's own pages, so it can
+ * only ask for an approval, and only until those pages are set aside.
+ */
+function listOrderRules(
+  view: KeyReader,
+  rules: readonly Rule[],
+  order: NonNullable<Job["order"]>,
+): readonly Rule[] {
+  const isAccepted = view.get(keys.order(order))?.state === "accepted";
+  return rules.filter(({ when, action }) =>
+    testsQuota(when)
+      ? action.do === "approve" && !isAccepted
+      : action.do !== "refuse" && action.do !== "redirect",
+  );
+}
 
 function runRuleBook(view: TimedReader, { job, facts, user, printer, ticket, at }: RuleParts): RuleOutcome {
   const book = readRuleBook(view);
@@ -219,6 +232,6 @@ function runRuleBook(view: TimedReader, { job, facts, user, printer, ticket, at 
     }),
     ...(job.document ? { format: job.document.format } : {}),
   };
-  const rules = job.order === undefined ? book.rules : book.rules.filter(holdsForOrders);
+  const rules = job.order === undefined ? book.rules : listOrderRules(view, book.rules, job.order);
   return runRules(rules, ruled, toLocalTime(view.at, zoneOfSite(view, printer.site, book.zone)), at);
 }

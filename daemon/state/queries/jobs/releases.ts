@@ -17,6 +17,8 @@ interface PlannedReleases {
     job: JobId;
     printers: readonly PrinterName[];
     ticket?: Ticket;
+    /** The queue to which the job would be moved first. */
+    queue?: QueueName;
     /** Explains instead the rest that the job's print would leave if it were stopped after these sides. */
     stoppedAfter?: number;
   }[];
@@ -87,11 +89,11 @@ function explainReleases(
   { jobs, depth, isPaid }: PlannedReleases,
 ): LongWork<Explanation[][]> {
   const rehearsal = new Rehearsal(state, depth);
-  return mapInSteps(jobs, ({ job: id, printers, ticket, stoppedAfter }) => {
+  return mapInSteps(jobs, ({ job: id, printers, ticket, queue, stoppedAfter }) => {
     const whole = state.jobs.job(id);
     const job = whole && stoppedAfter !== undefined ? rehearsal.stopAfter(whole, stoppedAfter) : whole;
     return job
-      ? rehearsal.explain(job, ticket ?? job.ticket, printers, isPaid)
+      ? rehearsal.explain(queue ? { ...job, queue } : job, ticket ?? job.ticket, printers, isPaid)
       : printers.map(() => ({ refusal: refuse("job-not-found"), steps: [], ways: [] }));
   });
 }

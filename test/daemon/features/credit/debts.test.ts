@@ -31,8 +31,8 @@ test("a debt blocks the erasure of a user's data, and stays listed after the use
   await addDebtor(it, "zoe");
   const me = (await requestApi(await signInBrowser(it, "zoe"), "GET", "/api/v1/me")).json;
   assert.deepEqual([me.balance, me.own, me.debt], [0, 0, 20_000]);
-  assert.match(await quoin("debt", "list", "--no-all"), /No debts/);
-  assert.match(await quoin("debt", "list"), /zoe .*Current user .*€2\.00/);
+  assert.match(await quoin("debt", "list"), /No guest or former user owes money\.\s+Add --all/);
+  assert.match(await quoin("debt", "list", "--all"), /zoe .*Current user .*€2\.00/);
   const refused = await requestApi(it.socket, "DELETE", "/api/v1/users/zoe/data", { headers: english });
   assert.match(refused.text, /zoe still owes €2\.00/);
 

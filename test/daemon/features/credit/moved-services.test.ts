@@ -5,7 +5,7 @@ import type { CopierName, JobId, OrderId, PriceName, UserId } from "../../../../
 import { money } from "../../../../daemon/domain/money/money.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
 import { type ServedBox, startFurnishedApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
+import { ask, must } from "../../http/safeguards-fixture.ts";
 import { formatQuotaUsage, setQuota } from "../../state/limits/counted-jobs.ts";
 import { byBox, hall, operator as by, printedEvidence } from "../../state/school.ts";
 
@@ -99,6 +99,12 @@ for (const [name, use] of Object.entries(services))
         Number.parseInt(formatQuotaUsage(world, owner), 10),
       ];
       assert.deepEqual(await read(), [first === "credit" ? 46_000 : 50_000, 10_000, 4_000]);
+      for (const purse of ["establishment", "department:Maths"]) {
+        const { refusal } = await must(it.socket, `GET /jobs/${job}?payer=${purse}`);
+        const { json } = await ask(it.socket, `PUT /jobs/${job}/payer`, { purse, reason: "class" });
+        assert.ok(refusal !== undefined && Object.values(json).includes(refusal), refusal);
+      }
+      assert.equal((await must(it.socket, `GET /jobs/${job}?payer=${budget}`)).refusal, undefined);
       await must(it.socket, `PUT /jobs/${job}/payer`, { purse: budget, reason: "class" });
       assert.deepEqual(await read(), [50_000, 6_000, isOffered ? 0 : 4_000]);
       assert.partialDeepStrictEqual(await must(it.socket, `GET /jobs/${job}`), {

@@ -12,6 +12,7 @@ import { isRefusal } from "../../../../daemon/domain/refusal.ts";
 import { sumBy } from "../../../../daemon/domain/sum.ts";
 import { printersForJob } from "../../../../daemon/features/jobs/job-printers.ts";
 import { quoteJobs } from "../../../../daemon/features/jobs/job-quotes.ts";
+import { judgeTogether } from "../../../../daemon/features/jobs/rerouting/judgement.ts";
 import type { JobsContext } from "../../../../daemon/features/jobs/service.ts";
 import { computeVisitBill } from "../../../../daemon/features/people/visit-bill.ts";
 import { answerPriceQueries } from "../../../../daemon/features/terminals/terminal-prices.ts";
@@ -134,10 +135,9 @@ test("whoever pays what a visitor's bill says is due gets its documents for its 
   }
 });
 
-test("a terminal that asks for money before anything prints asks for enough", () => {
+test("a terminal asks for enough money, also if some of the documents print unpaid", () => {
   let asked = 0;
   for (const { world, ids, seed } of listSites()) {
-    if (ids.some((id) => !isRefusal(tryRelease(copyOf(world), id, { printer: hall })))) continue;
     const queries = ids.map((job, place) => ({
       job,
       printer: hall,
@@ -151,11 +151,36 @@ test("a terminal that asks for money before anything prints asks for enough", ()
     if (rows.length === 0) continue;
     asked++;
     const credit = answers.find((each) => each.credit !== undefined)?.credit ?? 0;
-    const paid = afterPaying(world, sumBy(rows, ({ total }) => total) - credit);
-    for (const { job, total } of rows)
+    const due = sumBy(rows, ({ total, purse }) => (purse ? 0 : total)) - credit;
+    const tried = copyOf(world);
+    const fitting = ids.filter((id) => !isRefusal(tryRelease(tried, id, { printer: hall })));
+    const paid = afterPaying(world, due);
+    for (const { job, total } of rows.toSorted((a, b) => +fitting.includes(b.job) - +fitting.includes(a.job)))
       assert.ok(!isRefusal(tryRelease(paid, job, { printer: hall, shown: total })), seed);
   }
   assert.ok(asked > 10, `${asked} sites`);
+});
+
+test("a plan to reroute keeps back the jobs that their release would refuse, one after another", () => {
+  const seen = new Set<string>();
+  for (const { world, ids, seed } of listSites()) {
+    const core = coreOf(world);
+    const judged = ids.flatMap((id) => {
+      const job = world.get(keys.job(id)) as Job;
+      const quote = core.accounting.query({ name: "quote", job: id, printer: hall });
+      if (isRefusal(quote)) return [];
+      return { job, judgement: { consent: { quote, maxPrice: quote.total }, queue: job.queue, quote } };
+    });
+    const planned = finishAtOnce(judgeTogether(core, judged, hall));
+    for (const { job, judgement } of planned) {
+      const code = isRefusal(judgement) ? judgement.refused : judgement === "dearer" ? judgement : "sent";
+      seen.add(code);
+      if (code === "dearer") continue;
+      const outcome = tryRelease(world, job.id, { printer: hall });
+      assert.equal(isRefusal(outcome) ? outcome.refused : "sent", code, seed);
+    }
+  }
+  for (const code of ["sent", "account-limit-reached", "quota-reached"]) assert.ok(seen.has(code), code);
 });
 
 test("three offered pages count once for two documents of five and two pages that wait for credit", () => {

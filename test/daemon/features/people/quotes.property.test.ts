@@ -9,7 +9,7 @@ import type { StateReader } from "../../../../daemon/state/reader.ts";
 import { partial } from "../../../fakes/partial.ts";
 import { isSweep } from "../../../runner/sweeps.ts";
 import { signInBrowser, startTestApi } from "../../http/api-fixture.ts";
-import { must } from "../../http/safeguards-fixture.ts";
+import { ask, must } from "../../http/safeguards-fixture.ts";
 import { createPicker, type Pick } from "../../state/picker.ts";
 import { operator as by } from "../../state/school.ts";
 import { World } from "../../state/world.ts";
@@ -62,6 +62,10 @@ test("a preview changes nothing, and names the people whom the action or the gif
     const cost = await must(giver, "POST /gifts/preview", gift);
     const given = await must(giver, "POST /gifts", { ...gift, reason: "prize", shown: cost.total });
     assert.deepEqual([given.done.length, given.total], [cost.people, cost.total], `seed ${seed}`);
+
+    const { refusal } = await must(it.web, `GET /users/${users[0]}?erasure=true`);
+    const erased = await ask(it.web, `DELETE /users/${users[0]}/data`);
+    assert.equal(refusal === undefined, erased.status === 200, `seed ${seed}: ${refusal} ${erased.text}`);
   }
   assert.ok(reasons.size >= 4, [...reasons].join("\n"));
 });

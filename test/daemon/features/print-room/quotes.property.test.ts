@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JobId, OrderId, PrinterName } from "../../../../daemon/domain/ids.ts";
-import type { Job } from "../../../../daemon/domain/jobs/job.ts";
+import { type Job, lockOf } from "../../../../daemon/domain/jobs/job.ts";
 import type { PrintRoomOrder } from "../../../../daemon/domain/jobs/print-room-order.ts";
 import { money } from "../../../../daemon/domain/money/money.ts";
 import { isRefusal } from "../../../../daemon/domain/refusal.ts";
@@ -18,7 +18,7 @@ import { signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
 import { annex, copyOf, coreOf, createRandomSite, head } from "../../state/jobs/random-school.ts";
 import { sendJob, settle, tryRelease } from "../../state/limits/counted-jobs.ts";
 import { createPicker } from "../../state/picker.ts";
-import { amelie, asAmelie, operator as by, hall } from "../../state/school.ts";
+import { amelie, asAmelie, operator as by, createSchool, hall } from "../../state/school.ts";
 import type { World } from "../../state/world.ts";
 
 const order = "o1" as OrderId;
@@ -109,6 +109,16 @@ test("an order is accepted as its page says, prints wherever it was offered, and
     ...ownRefusals.map((code) => `printed in spite of ${code}`),
   ])
     assert.ok(seen.has(name), name);
+});
+
+test("a PIN is not asked while its document is ordered, and protects it again once the order is refused", () => {
+  const world = createSchool(money(9_000));
+  world.must({ name: "set-print-room", by, room });
+  const job = sendJob(world, 2, 0, { pin: "hash" });
+  assert.equal(place(world, job, 1), undefined);
+  assert.equal(lockOf(world.get(keys.job(job)) as Job), undefined);
+  world.must({ name: "quote-order", by, ...ofAmelie });
+  assert.equal(lockOf(world.get(keys.job(job)) as Job), "pin");
 });
 
 test("somebody whom a rule sends to the print room asks there for the approval that the order needs", async () => {
