@@ -1,5 +1,6 @@
 // Sends one request to a box's API and classifies the outcome as done, certainly not done, or unknown. It
 // never retries; the workload decides that.
+import assert from "node:assert/strict";
 import { type IncomingMessage, request } from "node:http";
 import { defined } from "../../daemon/domain/defined.ts";
 
@@ -73,6 +74,9 @@ export function sendRigRequest({
 }
 
 function classifyResponse(status: number, text: string): Answer {
+  // Node itself answers so, when a daemon was paused for longer than it waits for a request's headers.
+  if (status === 408 && text === "") return { outcome: "unknown", code: "request-timeout" };
+  assert.notEqual(text, "", `an answer with the status ${status} is empty`);
   const body = JSON.parse(text) as Record<string, unknown>;
   if (status < 400) return { outcome: "done", body };
   const code = String(body["code"]);

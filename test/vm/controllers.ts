@@ -46,10 +46,13 @@ export async function startFrom(site: Site, name: keyof typeof controllers): Pro
   const helper = "needsHelper" in controller ? await attachHelper(site, folder) : [];
   const disks = [...attach(folder, "disk", controller.devices), ...helper];
   const machine = await site.changeComputer({ folder, disks });
-  await machine.waitForConsole(/Mounted var\.mount/, vmTimeoutMs);
+  // QEMU takes many minutes to erase the new partitions of an SD card.
+  const [goal, done] =
+    name === "sd"
+      ? [/Applying changes to \/dev\/mmcblk0/, "begins to partition its card"]
+      : [/Mounted var\.mount/, "makes its data partition"];
+  await machine.waitForConsole(goal, vmTimeoutMs);
   await machine.cutPower();
   await rm(folder, { recursive: true });
-  site.say(
-    `${name}: the system starts and makes its data partition${helper[0] ? ", with the kernel from another disk" : ""}`,
-  );
+  site.say(`${name}: the system starts and ${done}${helper[0] ? ", with the kernel from another disk" : ""}`);
 }
