@@ -130,10 +130,11 @@ export function createBoxesService(parts: BoxesServiceParts): Omit<Cluster, "pre
       // A stolen box is shut out whatever that costs.
       const needed = inspect ? undefined : await checkVoteSpare(parts, found.id);
       if (needed) return needed;
-      log.warn("a box is removed", { by: by.name, box: found.name, reason });
       const theft = inspect && { stolen: inspect(found) };
       const done = await accounting.execute({ name: "remove-box", by, box: found.id, reason, ...theft });
-      return isRefusal(done) ? done : moves.removed(found);
+      if (isRefusal(done)) return done;
+      log.warn("a box is removed", { by: by.name, box: found.name, reason });
+      return moves.removed(found);
     },
 
     free: async (name, reason, by) => {

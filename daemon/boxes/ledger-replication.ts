@@ -221,8 +221,9 @@ export class LedgerReplication {
    * Boxes that have been silent for too long are left out.
    */
   allHave(): number {
-    const { replica, voters, node, seenAt, clock } = this.#parts;
-    const acks = voters().map((box) => ({
+    const { replica, voters, node, store, seenAt, clock } = this.#parts;
+    // A founder decides before it is on record as a voter, and must wait for its own ledger even then.
+    const acks = Array.from(new Set([...voters(), ...(store ? [node] : [])]), (box) => ({
       box,
       has: parseRevision(replica.get(keys.ack(box))?.value, this.#incarnation),
       silent: box !== node && clock.now() - (seenAt(box) ?? Number.NEGATIVE_INFINITY) > silentVoterTimeoutMs,

@@ -62,6 +62,7 @@ async function setUpLedger(t: TestContext): Promise<Ledger> {
 async function startReplica(
   { place, routes, ends }: Ledger,
   node: "voter" | "observer",
+  voters = ["voter"],
 ): Promise<ReplicatedBooks> {
   const data = await mkdtemp(join(tmpdir(), "quoin-books-"));
   const books = openBooks(join(data, "books.sqlite"));
@@ -93,7 +94,7 @@ async function startReplica(
     peers: peersOf(routes, node),
     replica: partial(replica),
     ...(node === "voter" ? { store } : {}),
-    voters: () => ["voter"],
+    voters: () => voters,
     isExecutor: () => node === "voter",
     seenAt: () => undefined,
   });
@@ -110,6 +111,17 @@ async function startReplica(
 
 const dumpText = ({ books }: ReplicatedBooks): string => [...books.dump()].join("\n");
 const countOutboxRows = (place: BooksFixture): number => [...place.store.projection.scan("/k/row/")].length;
+
+test("a box that founds a cluster keeps the rows that its ledger lacks, before it is on record as a voter", async (t) => {
+  const site = await setUpLedger(t);
+  const founder = await startReplica(site, "voter", []);
+  await founder.keeper.close();
+  await site.place.topUp("c-1", 100);
+  await founder.together.reportProgress();
+  await founder.together.reportProgress();
+  assert.ok(countOutboxRows(site.place) > 0);
+  assert.equal(founder.together.isComplete(), true);
+});
 
 test("a non-voting box copies the ledger without delaying the voting boxes, and catches up from one of them", async (t) => {
   const site = await setUpLedger(t);

@@ -22,7 +22,7 @@ export const cluster = {
     "This box has been cut off since {since}. People can print what was sent here and add credit.",
   "cluster.paid-in-alone": "This box is cut off. The credit can be spent here right away.",
   "cluster.paid-in-deferred": "This box is cut off. The credit can be spent once it is connected again.",
-  "cluster.now.waiting": "Connected again. Syncing: {undrained} entries to go.",
+  "cluster.now.waiting": "Connected again. Entries left to sync: {undrained}.",
   "cluster.upgrade.waits": {
     one: "Update in progress: {names} doesn't have it yet.",
     other: "Update in progress: {n} boxes don't have it yet ({names}).",
@@ -34,7 +34,7 @@ export const cluster = {
   "cluster.box.ahead": "Its clock is {by} fast. Set it under Settings, Network and time.",
   "cluster.box.late": "Its clock is {by} slow. Set it under Settings, Network and time.",
   "cluster.box.behind": "Works, {behind} changes behind.",
-  "cluster.box.undrained": "Works, {undrained} entries to sync.",
+  "cluster.box.undrained": "Works. Entries left to sync: {undrained}.",
   "cluster.box.out-of-reach": "It can't be reached from here, but may still work.",
   "cluster.box.silent":
     "No answer since {since}. If it is on, people there can print within the credit set aside.",

@@ -25,7 +25,7 @@ export const cluster: Translation<typeof english> = {
     "Ce boîtier est isolé depuis {since}. On peut imprimer ce qui a été envoyé ici et ajouter du crédit.",
   "cluster.paid-in-alone": "Ce boîtier est isolé. Ce crédit peut être dépensé ici dès maintenant.",
   "cluster.paid-in-deferred": "Ce boîtier est isolé. Ce crédit pourra être dépensé dès sa reconnexion.",
-  "cluster.now.waiting": "Connexion rétablie. Synchronisation : {undrained} mouvements restants.",
+  "cluster.now.waiting": "Connexion rétablie. Mouvements à synchroniser : {undrained}.",
   "cluster.upgrade.waits": {
     one: "Mise à jour en cours : {names} ne l'a pas encore.",
     other: "Mise à jour en cours : {n} boîtiers ne l'ont pas encore ({names}).",
@@ -37,7 +37,7 @@ export const cluster: Translation<typeof english> = {
   "cluster.box.ahead": "Son horloge avance de {by}. Réglez-la sous Réglages, Réseau et heure.",
   "cluster.box.late": "Son horloge retarde de {by}. Réglez-la sous Réglages, Réseau et heure.",
   "cluster.box.behind": "Fonctionne, avec {behind} modifications de retard.",
-  "cluster.box.undrained": "Fonctionne, {undrained} mouvements à synchroniser.",
+  "cluster.box.undrained": "Fonctionne. Mouvements à synchroniser : {undrained}.",
   "cluster.box.out-of-reach": "Injoignable d'ici, mais il fonctionne peut-être.",
   "cluster.box.silent":
     "Ne répond plus depuis {since}. S'il est allumé, on peut y imprimer dans la limite de la réserve locale.",
