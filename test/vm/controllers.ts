@@ -13,7 +13,11 @@ export const controllers = {
   sata: { devices: (drive: string) => [`ide-hd,drive=${drive},bus=ide.0`] },
   sd: { devices: (drive: string) => ["sdhci-pci", `sd-card,drive=${drive}`], needsHelper: true },
   pvscsi: { devices: (drive: string) => ["pvscsi", `scsi-hd,drive=${drive}`], needsHelper: true },
-  mptsas: { devices: (drive: string) => ["mptsas1068", `scsi-hd,drive=${drive}`], needsHelper: true },
+  // Linux leaves out a SAS disk that has no address.
+  mptsas: {
+    devices: (drive: string) => ["mptsas1068", `scsi-hd,drive=${drive},wwn=0x5000c50015ea71ac`],
+    needsHelper: true,
+  },
 };
 
 /** Returns the QEMU options that attach the file `DRIVE.img` of a folder. */

@@ -84,9 +84,14 @@ export class SimProvider {
       send: async (address, { method = "GET", headers = {}, body = "" }) => {
         await travel();
         const open = this.payments.filter(({ end }) => end === undefined);
+        const kept = this.payments
+          .filter(({ end }) => end === "paid")
+          .map((each) => [each, keptOf(each)] as const);
         const answer = this.#api.answer({ method, headers }, new URL(address), String(body), this.#server);
         for (const payment of open)
           if (payment.end !== undefined) this.record(payment, "checkout.session.expired");
+        for (const [payment, before] of kept)
+          if (keptOf(payment) !== before) this.record(payment, "charge.refunded");
         await travel();
         return { status: answer.status ?? 200, headers: {}, text: answer.body };
       },

@@ -45,6 +45,8 @@ export class WebPaymentCheck implements Check {
       if (row.payment === undefined) continue;
       const history = this.#history(row.payment);
       history.credited += creditIn(row);
+      // A visitor's rest is debited before the provider is asked. Both must agree once the boxes are at rest.
+      if (observation.command.name === "reverse-payment" && observation.command.isRest) continue;
       if (!history.changes.some(({ user, kept }) => user === row.user && kept === history.credited))
         this.#report(
           "web-payments",
