@@ -44,7 +44,8 @@ export const restore = {
     one: "The only entry of this box. The backup is from another one.",
     other: "All {n} entries of this box. The backup is from another one.",
   },
-  "restore.lost.changes": "Changes made since then. A card removed since then will work again.",
+  "restore.lost.changes":
+    "Changes made since then. Enter later payments again from their receipts. A card removed since then will work again.",
   "restore.lost.kept": { one: "{n} waiting document is kept.", other: "{n} waiting documents are kept." },
   "restore.lost.documents": {
     one: "{n} waiting document, which its owner must send again.",
@@ -59,7 +60,7 @@ export const restore = {
     other: "{n} jobs are printing and would not be paid for. Wait until they are done.",
   },
   "restore.lost.passwords":
-    "Newer accounts and passwords, yours too. You will sign in as on the backup's day.",
+    "Newer accounts, passwords and recovery codes, yours too. You will sign in as on the backup's day.",
   "restore.lost.aside": "The current data is kept in a separate folder.",
 
   "restore.typed": "Type {name} to confirm",

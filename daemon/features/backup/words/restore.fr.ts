@@ -47,7 +47,8 @@ export const restore: Translation<typeof english> = {
     one: "Le seul mouvement de ce boîtier. La sauvegarde vient d'un autre.",
     other: "Les {n} mouvements de ce boîtier. La sauvegarde vient d'un autre.",
   },
-  "restore.lost.changes": "Les changements faits depuis. Une carte retirée depuis marchera de nouveau.",
+  "restore.lost.changes":
+    "Les changements faits depuis. Ressaisissez les paiements plus récents d'après leurs reçus. Une carte retirée depuis marchera de nouveau.",
   "restore.lost.kept": {
     one: "{n} document en attente est conservé.",
     other: "{n} documents en attente sont conservés.",
@@ -65,7 +66,7 @@ export const restore: Translation<typeof english> = {
     other: "{n} impressions en cours ne seraient pas payées. Attendez qu'elles soient finies.",
   },
   "restore.lost.passwords":
-    "Les comptes et mots de passe plus récents, même les vôtres. Vous vous connecterez comme au jour de la sauvegarde.",
+    "Les comptes, mots de passe et codes de récupération plus récents, même les vôtres. Vous vous connecterez comme au jour de la sauvegarde.",
   "restore.lost.aside": "Les données actuelles sont gardées dans un dossier à part.",
 
   "restore.typed": "Tapez {name} pour confirmer",

@@ -123,7 +123,7 @@ export const boxes = {
   "boxes.remove.what": "{name} loses access to the cluster. Only a new token lets it back in.",
   "boxes.remove.what.jobs": "Documents kept only there are lost.",
   "boxes.remove.what.money":
-    "Its prints that were not synced will have to be checked. Set aside there: {amount}.",
+    "Prints and payments that it made while cut off, and never reported, are not in the ledger. Enter those payments from their receipts. Set aside there: {amount}.",
   "boxes.remove.reason": "Reason",
   "boxes.remove.typed": "Type {name} to confirm",
   "boxes.remove.done": "{name} is removed.",

@@ -129,7 +129,7 @@ export const boxes: Translation<typeof english> = {
   "boxes.remove.what": "{name} n'a plus accès à l'ensemble. Seul un nouveau jeton le réadmet.",
   "boxes.remove.what.jobs": "Les documents gardés seulement là-bas sont perdus.",
   "boxes.remove.what.money":
-    "Ses impressions non synchronisées seront à vérifier. Réserve locale : {amount}.",
+    "Les impressions et paiements faits pendant une coupure, et jamais transmis, ne sont pas inscrits. Saisissez ces paiements d'après leurs reçus. Réserve locale : {amount}.",
   "boxes.remove.reason": "Motif",
   "boxes.remove.typed": "Tapez {name} pour confirmer",
   "boxes.remove.done": "{name} est retiré.",

@@ -23,7 +23,7 @@ export const debtCommands = noun("debt", [
     route: "GET /api/v1/debts",
     show: ({ say, money, table }, { people, count, total }, { all }) =>
       count === 0
-        ? [say(all ? "debts.none" : "debts.none-former"), !all && say("debts.more")]
+        ? [say(all ? "debts.none" : "debts.none-former"), !all && say("cli.debts.more")]
         : [
             table(people, [
               ["cli.head.login", "login"],
@@ -34,7 +34,7 @@ export const debtCommands = noun("debt", [
             ]),
             count > people.length && say("cli.and-more", { n: count - people.length }),
             say("debts.total", { n: count, amount: money(total) }),
-            !all && say("debts.more"),
+            !all && say("cli.debts.more"),
           ],
   }),
   command("paid <login>", { options, run: (context, args) => settleDebt(context, "paid", args) }),

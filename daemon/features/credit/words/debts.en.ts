@@ -16,7 +16,7 @@ export const debts = {
   "debts.all": "Include current users",
   "debts.none": "No debts.",
   "debts.none-former": "No guest or former user owes money.",
-  "debts.more": "Add --all to see what current users owe.",
+  "cli.debts.more": "Add --all to see what current users owe.",
   "debts.none.hint": "People who owe money will appear here.",
   "debts.total": { one: "{n} person owes {amount}.", other: "{n} people owe {amount}." },
   "debts.standing": "Status",

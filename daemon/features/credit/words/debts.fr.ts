@@ -19,7 +19,7 @@ export const debts: Translation<typeof english> = {
   "debts.all": "Inclure les utilisateurs actuels",
   "debts.none": "Aucun impayé.",
   "debts.none-former": "Aucun impayé d'invité ni de personne partie.",
-  "debts.more": "Ajoutez --all pour voir ce que doivent les utilisateurs actuels.",
+  "cli.debts.more": "Ajoutez --all pour voir ce que doivent les utilisateurs actuels.",
   "debts.none.hint": "Les personnes qui doivent de l'argent apparaîtront ici.",
   "debts.total": { one: "{n} personne doit {amount}.", other: "{n} personnes doivent {amount}." },
   "debts.standing": "Situation",

@@ -15,11 +15,11 @@ export const listedCredit = {
   "import.credit.overlap":
     "An earlier list had {n} of these amounts too. If this one replaces it, undo the earlier import.",
   "import.credit.name": "Name of this list",
-  "import.credit.name.hint": "Such as “March 2027, class 3A”. Use the same name only to correct this list.",
+  "import.credit.name.hint": "Such as “March 2027, cheques”. Use the same name only to correct this list.",
   "import.credit.corrected": "{login}: {after} instead of {before}.",
   "import.why.credit-spent": "Too little credit is left to take the difference back from {what}.",
   "import.why.credit-kept": "Nothing is taken back from {what} until the skipped rows are corrected.",
-  "detail.list-name": "only payments and gifts have one. Give --credit-as taken or offered, without --again",
+  "detail.list-name": "only payments and gifts have one, and not when a list is booked again",
   "detail.list-other-kind": "a list of the other kind, payments or gifts, has it. Choose another",
   "detail.list-no-amounts": "no column is known to hold the amounts. Name it “Amount”",
   "cli.option.list-name": "The name of a list of payments or gifts; sent again, it books only the difference",

@@ -19,12 +19,12 @@ export const listedCredit: Translation<typeof english> = {
     "Une liste précédente avait aussi {n} de ces montants. Si celle-ci la remplace, annulez l'import précédent.",
   "import.credit.name": "Nom de cette liste",
   "import.credit.name.hint":
-    "Par exemple « mars 2027, 3e A ». Ne le réutilisez que pour corriger cette liste.",
+    "Par exemple « mars 2027, chèques ». Ne le réutilisez que pour corriger cette liste.",
   "import.credit.corrected": "{login} : {after} au lieu de {before}.",
   "import.why.credit-spent": "Le crédit de {what} ne suffit plus pour reprendre la différence.",
   "import.why.credit-kept": "Rien n'est repris à {what} avant la correction des lignes ignorées.",
   "detail.list-name":
-    "seuls les paiements et les cadeaux en ont un. Indiquez --credit-as taken ou offered, sans --again",
+    "seuls les paiements et les cadeaux en ont un, et pas quand une liste est comptée de nouveau",
   "detail.list-other-kind":
     "une liste de l'autre sorte, paiements ou cadeaux, le porte déjà. Choisissez-en un autre",
   "detail.list-no-amounts": "aucune colonne de montants n'est reconnue. Nommez-la « Montant »",
