@@ -69,10 +69,10 @@ export async function startCopierBox(t: TestContext, copier: Partial<Copier>, sn
   });
 
   /** Advances the clock until the condition holds. */
-  async function passUntil(what: string, isSo: () => boolean): Promise<void> {
+  async function passUntil(what: string, isSo: () => boolean, stepMs = 250): Promise<void> {
     for (const deadline = systemClock.timeout(maxWaitMs); !isSo(); await systemClock.sleep(1)) {
       if (deadline.aborted) throw new DeadlineError(`waited for ${what}`);
-      clock.advance(250);
+      clock.advance(stepMs);
     }
   }
   /** Advances the clock until the promise settles. */

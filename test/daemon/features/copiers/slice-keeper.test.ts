@@ -1,11 +1,24 @@
 // Tests that a running copier reserves money for its session.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type TerminalName, userAccount } from "../../../../daemon/domain/ids.ts";
+import { type TerminalName, type UserId, userAccount } from "../../../../daemon/domain/ids.ts";
+import { money, zero } from "../../../../daemon/domain/money/money.ts";
+import { computeSlice } from "../../../../daemon/features/copiers/slice-keeper.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
 import { goodTrial, startCopierBox } from "./copier-fixture.ts";
 
-test("a session reserves at sign-in, more while pages come out, and nothing after its end", async (t) => {
+/** The clock moves on while the box writes to its disk, and must not end the run meanwhile. */
+const shortStepMs = 5;
+
+test("a slice covers five more sides while pages come out, and only what is copied in a pause", () => {
+  const prices = { copy: money(500), "copy-color": money(2_000), scan: zero, fax: zero };
+  const terms = { functions: ["copy", "copy-color"], prices, credit: money(50_000) } as const;
+  const pages = [{ service: "copy", mono: 2, color: 0, at: 0 }] as const;
+  const amountAt = (now: number) => computeSlice("ann" as UserId, terms, pages, now)?.amount;
+  assert.deepEqual([amountAt(2_000), amountAt(20_000)], [11_000, 1_000]);
+});
+
+test("a session reserves at sign-in, follows the pages that come out, and reserves nothing after its end", async (t) => {
   const place = await startCopierBox(t, {
     address: "simulated:hall",
     interface: "counters",
@@ -18,8 +31,8 @@ test("a session reserves at sign-in, more while pages come out, and nothing afte
   await place.passUntil("the slice", () => findSlice() !== undefined);
   assert.equal(await readReserved(), 10_000);
   place.copiers.panel("hall" as TerminalName)?.press("copy", 2);
-  await place.passUntil("its renewal", () => Boolean(findSlice()?.made));
-  assert.partialDeepStrictEqual(findSlice(), { amount: 11_000, made: 1_000 });
+  await place.passUntil("its renewal", () => Boolean(findSlice()?.made), shortStepMs);
+  assert.equal(findSlice()?.made, 1_000);
   session?.end();
   await place.passUntil("its end", () => findSlice() === undefined);
   assert.deepEqual([await readReserved(), place.jobs().length], [undefined, 1]);
@@ -36,7 +49,7 @@ test("before a release at a cut-off box, its owner's run is booked and a strange
   const bob = it.box.deps.accounting.query({ name: "user-by-login", login: "bob" })?.id ?? assert.fail();
   await place.signIn();
   copiers.panel("hall" as TerminalName)?.press("copy", 2);
-  await place.passUntil("the count", () => place.record()?.unbooked.length === 1);
+  await place.passUntil("the count", () => place.record()?.unbooked.length === 1, shortStepMs);
   await copiers.bookBeforeRelease(it.box.hold("Essay", bob).id);
   assert.deepEqual(place.jobs(), []);
   await copiers.bookBeforeRelease(it.box.hold("Letter", place.ann).id);
