@@ -197,7 +197,7 @@ test("a running voter is not replaced while another one is off, but the one that
   skip: needs("etcd"),
   timeout: 300_000,
 }, async () => {
-  await using boxes = await startBoxes(["hosted", "hosted", "hosted"]);
+  await using boxes = await startBoxes(["hosted", "hosted", "own"]);
   await formCluster(controlBoxes(boxes.all), 3);
   const [, running = "", off = ""] = boxes.all.map(({ name }) => name);
   await boxes.cutPower(2);

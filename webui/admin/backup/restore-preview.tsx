@@ -81,6 +81,7 @@ function RestoreLosses({
   const losses = [
     lost.rows === 0 && say("restore.lost.nothing"),
     lost.rows > 0 && say(lost.goesOn ? "restore.lost.rows" : "restore.lost.all", sums),
+    lost.rows > 0 && say("restore.lost.payments"),
     say("restore.lost.changes"),
     documents.here > 0 &&
       say(box.same ? "restore.lost.kept" : "restore.lost.documents", { n: documents.here }),

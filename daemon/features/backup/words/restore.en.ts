@@ -44,8 +44,8 @@ export const restore = {
     one: "The only entry of this box. The backup is from another one.",
     other: "All {n} entries of this box. The backup is from another one.",
   },
-  "restore.lost.changes":
-    "Changes made since then. Enter later payments again from their receipts. A card removed since then will work again.",
+  "restore.lost.payments": "Payments since the backup. Enter them again from their receipts.",
+  "restore.lost.changes": "Changes made since then. A card removed since then will work again.",
   "restore.lost.kept": { one: "{n} waiting document is kept.", other: "{n} waiting documents are kept." },
   "restore.lost.documents": {
     one: "{n} waiting document, which its owner must send again.",

@@ -47,8 +47,8 @@ export const restore: Translation<typeof english> = {
     one: "Le seul mouvement de ce boîtier. La sauvegarde vient d'un autre.",
     other: "Les {n} mouvements de ce boîtier. La sauvegarde vient d'un autre.",
   },
-  "restore.lost.changes":
-    "Les changements faits depuis. Ressaisissez les paiements plus récents d'après leurs reçus. Une carte retirée depuis marchera de nouveau.",
+  "restore.lost.payments": "Les paiements faits depuis la sauvegarde. Ressaisissez-les d'après leurs reçus.",
+  "restore.lost.changes": "Les changements faits depuis. Une carte retirée depuis marchera de nouveau.",
   "restore.lost.kept": {
     one: "{n} document en attente est conservé.",
     other: "{n} documents en attente sont conservés.",
