@@ -102,18 +102,27 @@ export function checkPrintAllowed(view: TimedReader, check: PrintCheck): Refusal
     return refuse("rule-redirects", { name: view.get(keys.printer(redirected))?.title ?? redirected });
   if (ruled.ticket.confidential && !printer.cleared) return refuse("printer-not-cleared", { name });
   if (printer.outOfService) return refuse("printer-closed", { name, out: 1 });
-  const { open } = printer;
-  if (open && !isPrinterOpen(view, printer, view.at))
-    return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
+  const closed = checkPrinterHours(view, printer);
+  if (closed) return closed;
   if (isClosedTo(view, check.user, printer.site, view.at)) return refuse("printer-closed", { name });
   return checkPrintRights(view, check);
 }
 
-/** Refuses the print of an order. The print room's staff make it, so hours and a plain `no` do not bind them. */
-export const checkOrderedPrint = (view: KeyReader, check: PrintCheck, job: Job): Refusal | undefined =>
-  check.ruled.ticket.confidential && !check.printer.cleared
-    ? refuse("printer-not-cleared", { name: check.printer.title ?? check.printer.name })
-    : checkTrackedPrint(view, check, job);
+function checkPrinterHours(view: TimedReader, printer: Printer): Refusal | undefined {
+  const { open, title: name = printer.name } = printer;
+  if (!open || isPrinterOpen(view, printer, view.at)) return undefined;
+  return refuse("printer-closed", { name, opens: open.hours.map(({ from }) => from).toSorted()[0] ?? "" });
+}
+
+/** Refuses the print of an order. The print room's staff make it, so a plain `no` does not bind them. */
+export function checkOrderedPrint(view: TimedReader, check: PrintCheck, job: Job): Refusal | undefined {
+  const { ruled, printer } = check;
+  if (ruled.ticket.confidential && !printer.cleared)
+    return refuse("printer-not-cleared", { name: printer.title ?? printer.name });
+  // An order can be placed at night, and is then judged for the day.
+  const isPlaced = job.order !== undefined && view.get(keys.order(job.order)) !== undefined;
+  return checkTrackedPrint(view, check, job) ?? (isPlaced ? checkPrinterHours(view, printer) : undefined);
+}
 
 /** Refuses a print on a tracked queue, which only a `never` can. It also binds a sender who is only named. */
 export function checkTrackedPrint(view: KeyReader, check: PrintCheck, { sender }: Job): Refusal | undefined {

@@ -111,6 +111,18 @@ test("an order is accepted as its page says, prints wherever it was offered, and
     assert.ok(seen.has(name), name);
 });
 
+test("an order is placed at any hour, and printed only in its printer's hours", () => {
+  const world = createSchool(money(9_000));
+  world.must({ name: "set-print-room", by, room });
+  const hour = String((new Date(world.now).getUTCHours() + 12) % 24).padStart(2, "0");
+  const open = { zone: "UTC", hours: [{ from: `${hour}:00`, to: `${hour}:30` }] };
+  world.must({ name: "set-printer", by, printer: hall, uri: "folder:/paper/hall", open });
+  assert.equal(place(world, sendJob(world, 2, 0), 1), undefined);
+  assert.equal(viewOf(world)?.printers.includes(hall), false);
+  world.now += 12 * 3_600_000 - (world.now % 3_600_000);
+  assert.equal(viewOf(world)?.printers.includes(hall), true);
+});
+
 test("a PIN is not asked while its document is ordered, and protects it again once the order is refused", () => {
   const world = createSchool(money(9_000));
   world.must({ name: "set-print-room", by, room });
