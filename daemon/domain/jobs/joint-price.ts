@@ -23,7 +23,7 @@ export const isPayable = ({ refusal, credit }: PricedJob): boolean =>
 export const sumPrices = (jobs: readonly PricedJob[]): Money =>
   money(sumBy(jobs, ({ quote }) => quote.total));
 
-/** The jobs must have been explained with `isPaid`, so that each lacks only its own part. */
+/** Sums jobs that were priced with `isPaid`. Otherwise the missing credit of one would count again in the next. */
 export function sumPrintable(jobs: readonly PricedJob[]) {
   const missing = sumBy(jobs, ({ refusal }) => missingCreditOf(refusal) ?? 0);
   const offer = jobs.reduce<Offer | undefined>((sum, { quote }) => joinOffers(sum, quote.offered), undefined);

@@ -141,7 +141,7 @@ export function mergeTrialPart(
   if (part === "counted")
     return { ...result, ...defined({ color: before.color, scan: before.scan, a3: before.a3 }) };
   if (part !== "stopped") return { ...before, [part]: result };
-  // The counters show which line the operator has tried.
+  // If the colour counter moved, the operator made colour copies, and so tested the colour lock.
   if (result.alsoMoved?.includes("copy-color"))
     return {
       ...before,

@@ -79,7 +79,7 @@ export async function planCredit(
   { plan, amounts, columns }: Pick<ListPlan, "plan" | "amounts" | "columns">,
   source: CreditSource,
 ): Promise<{ readonly plan: ImportPlan; readonly credit: CreditPlan } | Refusal> {
-  // Without its column of amounts, a named list would take everything back.
+  // A corrected list without a column of amounts would read as 0 for everybody, and take all payments back.
   if (!columns.some(({ field }) => field === "credit")) return badInput("file", "list-no-amounts");
   await deps.caughtUp();
   const sorted = { amounts, ...(await sortAmounts(deps, plan, amounts, source)) };

@@ -6,7 +6,7 @@ import { usualPaper } from "../../../words/place-usage.ts";
 const setupWithoutPaper = /<(?:\w+:)?pageSetup(?=[\s/>])(?![^>]{0,999}\bpaper(?:Size|Width)=)/;
 /** ECMA-376 part 1 §18.3.1.63. */
 const a4 = 9;
-/** A workbook is in memory three times while it is rewritten. */
+/** Larger workbooks are left unchanged, because rewriting one takes three times its size in memory. */
 const maxUnpackedBytes = 64 * 1024 * 1024;
 
 /** Returns the rewritten workbook; undefined if it needs no change, or is too large or damaged to get one. */

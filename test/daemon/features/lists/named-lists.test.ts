@@ -139,7 +139,7 @@ test("a correction that was interrupted is completed, and of two at once each pe
   assert.equal((await post("lea;5\npaul;9")).status, 500);
   failing.mock.restore();
   assert.deepEqual((await send(it, "lea;5\npaul;9")).split, [1, 13, 0]);
-  // Neither import books before both have read the ledger.
+  // Hold back the commands of both imports until each has read the ledger, so that they race.
   const { promise: bothRead, resolve } = Promise.withResolvers<void>();
   let commands = 0;
   t.mock.method(accounting, "execute", async (...args: Parameters<typeof execute>) => {
