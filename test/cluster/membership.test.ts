@@ -32,7 +32,8 @@ describe(`growing a cluster from one box to ${voters.length}`, { skip }, () => {
   let store: StateStore;
   let membership: Membership;
   before(async () => {
-    etcds.push(await startEtcd());
+    // All members need the same timeouts: one that waits less than a heartbeat keeps deposing the leader.
+    etcds.push(await startEtcd({ patience: 1 }));
     store = await (etcds[0] as Etcd).open();
     membership = (etcds[0] as Etcd).membership();
   });

@@ -176,7 +176,9 @@ test("an import awaiting approval is stored encrypted and is never applied twice
   );
   await judge(other, true);
   let runs = 0;
+  const working = deps.importer.within(deps);
   const failing = partial<PeopleImporter>({
+    plan: (...args) => working.plan(...args),
     run: () => Promise.reject(new Error(`stopped ${++runs}`)),
   });
   const importer = { within: () => failing };
