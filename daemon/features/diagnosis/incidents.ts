@@ -9,7 +9,7 @@ import { nameBoxes } from "./findings/cluster.ts";
 import { identifyFinding, parseFindingId } from "./findings/finding.ts";
 import { hasOtherCause, listLostTogether } from "./incident-causes.ts";
 import { isIncident, judgeEnding, topicOf } from "./incident-ending.ts";
-import { forgetOutageIfTold, mailEndOfOutage, mailOutage, readMailedOutage } from "./outage-mail.ts";
+import { dropUnsentOutageMail, mailEndOfOutage, mailOutage, readMailedOutage } from "./outage-mail.ts";
 import type { FindingView } from "./routes/status.ts";
 import type { DiagnosisContext } from "./service.ts";
 import { explainFinding } from "./explanation.ts";
@@ -90,7 +90,7 @@ export class IncidentReporter {
   async #listChanges(): Promise<Changes> {
     const context = this.#context;
     const { cutOffSince } = context.cluster.contact();
-    if (cutOffSince === undefined) await forgetOutageIfTold(context);
+    if (cutOffSince === undefined) await dropUnsentOutageMail(context);
     else this.#cutOffAt = context.clock.monotonic();
     const mailed = await readMailedOutage(context);
     const changes: Changes = cutOffSince === undefined ? await this.#compareWithRecords() : new Map();

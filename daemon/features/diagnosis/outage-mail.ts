@@ -43,18 +43,10 @@ export async function mailOutage(context: DiagnosisContext, since: number): Prom
   await replaceFile(fileOf(context), String(since));
 }
 
-/**
- * After an outage, drops its mail if that never left. Nor is its end announced from here if the other side has
- * mailed this box's silence, since that side announces it.
- */
-export async function forgetOutageIfTold(context: DiagnosisContext): Promise<void> {
-  const { accounting, box, mailer } = context;
-  const since = await readMailedOutage(context);
-  if (since === undefined) return;
-  const name = accounting.query({ name: "box", id: box })?.name;
-  const { isMailed, mailedAt = 0 } = accounting.query({ name: "incidents" })[`box-silent ${name}`] ?? {};
-  const isUnsent = mailer.pending().some(({ topic }) => topic === topicOfOutage);
-  if (!isMailed && mailedAt < since && !isUnsent) return;
+/** After an outage, drops its mail if that never left. A mail that did leave is followed by its own "Solved". */
+export async function dropUnsentOutageMail(context: DiagnosisContext): Promise<void> {
+  const { mailer } = context;
+  if (!mailer.pending().some(({ topic }) => topic === topicOfOutage)) return;
   await mailer.withdraw(topicOfOutage);
   await rm(fileOf(context), { force: true });
   await mailer.retry("waiting");

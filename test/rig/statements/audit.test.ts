@@ -83,7 +83,6 @@ const truths: Readonly<Record<string, Day>> = {
     .mailBothEnds(claim("box-cut-off", "box2"))
     .read(150, "box2", claim("box-cut-off"), claim("box-silent", "box1"))
     .promise(150, "box2", 100, 100),
-  "one mail ends a cut for both sides": boxCut(two).mail(130, claim("box-cut-off", "box2")),
   "a starved box is silent": new Day().stall(50, 53, "box2").read(55, "box1", silent),
   "a box that starves for long is mailed": new Day().stall(100, 130, "box2").mailBothEnds(silent),
   "a machine that hangs notices late": boxOff().stall(101, 140).read(150, "box1"),
@@ -181,6 +180,10 @@ const lies: Readonly<Record<string, readonly [Day, RegExp]>> = {
   "a box that is still off is called solved": [
     new Day().lose("off", "box2").mail(140, silent).mail(170, silent, true),
     /^only what is solved/,
+  ],
+  "only one side of a cut mails its end": [
+    boxCut(two).mail(130, claim("box-cut-off", "box2")),
+    /end should be mailed/,
   ],
   "the end is never mailed": [new Day().lose("off", "box2").mail(140, silent), /end should be mailed/],
 };

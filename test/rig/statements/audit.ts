@@ -196,14 +196,7 @@ export function pairMails(mails: readonly Mail[]) {
     } else if (same) repeated.push(mail);
     else open.push(mail);
   }
-  // Both sides of a cut mail its beginning. Once they can talk again, one mail may end it for both.
-  const isEndedByOtherSide = ({ code, boxes, at }: Mail): boolean =>
-    code === "box-cut-off" &&
-    pairs.some(
-      ({ ended }) =>
-        ended.code === "box-silent" && ended.at > at && ended.boxes.some((box) => boxes.includes(box)),
-    );
-  return { open: open.filter((mail) => !isEndedByOtherSide(mail)), pairs, repeated };
+  return { open, pairs, repeated };
 }
 
 function* findWrongEndings(

@@ -205,7 +205,7 @@ test("a ledger that waits for rows of another box does not blame the disk", asyn
   assert.match(await nextMails(), /^On corridor: The ledger lacks entries here.*$/);
 });
 
-test("after a cut that both sides mailed, only the side that kept the ledger announces its end", async (t) => {
+test("after a cut that both sides mailed, the box that was cut off announces the end of its own mail", async (t) => {
   const { world, clock, setContact, nextMails } = await setUp(t);
   setContact({ cutOffSince: clock.now(), mayFail: 0, answering: [] });
   assert.match(await nextMails(), /corridor has been cut off/);
@@ -217,7 +217,7 @@ test("after a cut that both sides mailed, only the side that kept the ledger ann
   } as const;
   world.must({ ...report, texts: {} });
   setContact({});
-  assert.equal(await nextMails(), "");
+  assert.match(await nextMails(), /^Solved: corridor has been cut off [^|]*$/);
 });
 
 test("a mail that could not leave while its problem lasted is not sent afterwards", async (t) => {
