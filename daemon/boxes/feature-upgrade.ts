@@ -48,7 +48,13 @@ export function createFeatureLevelCheck({
     }
     since ??= clock.monotonic();
     if (clock.monotonic() - since < rollbackWindowMs) return;
-    const raised = await accounting.execute({ name: "raise-level", by: { kind: "box", name: box } });
+    const members = accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
+    const firstBox = members.toSorted((a, b) => (a.joinedAt ?? 0) - (b.joinedAt ?? 0))[0]?.id ?? box;
+    const raised = await accounting.execute({
+      name: "raise-level",
+      firstBox,
+      by: { kind: "box", name: box },
+    });
     if (!isRefusal(raised)) log.info("every box is upgraded: what is new begins", raised);
   };
 }

@@ -149,6 +149,9 @@ export const senderStepsFrom = 4;
 /** A personal address records when its first job came. */
 export const addressUseFrom = 5;
 
+/** Under a name that the boxes share, a queue has one UUID. Older boxes would each answer with their own. */
+export const sharedUuidsFrom = 5;
+
 /** A place can say which networks carry their users' own logins. Older boxes would believe every name. */
 export const loginNetworksFrom = 5;
 

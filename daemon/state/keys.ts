@@ -113,6 +113,8 @@ export interface Meta {
   readonly isWithdrawalDue?: true;
   /** When they had left, if observers held any. */
   readonly secretsWithdrawnAt?: number;
+  /** The box whose UUIDs the queues have under a shared name, even once it is gone; and the time of that upgrade. */
+  readonly sharedUuids?: { readonly box: BoxId; readonly since?: number };
 }
 
 /** The token in a personal queue URI, which authenticates the user. */

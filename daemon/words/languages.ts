@@ -9,7 +9,7 @@ export type FullLanguage = (typeof languages)[number];
 /** One of `allLanguages`: a code without a region, such as `pt`. */
 export type Language = string;
 
-const stripRegion = (tag: string): Language => tag.trim().toLowerCase().split(/[-_.]/)[0] ?? "";
+export const stripRegion = (tag: string): Language => tag.trim().toLowerCase().split(/[-_.]/)[0] ?? "";
 
 /**
  * The locale used for plurals, numbers, money and dates. British English writes dates day first, like the rest
@@ -37,7 +37,7 @@ const listRequestedLanguages = (header = ""): Language[] =>
     .map(({ language }) => language);
 
 /**
- * Picks the language for an Accept-Language header, an IPP natural language or a POSIX locale: the first that
+ * Picks the language for an Accept-Language header or a POSIX locale: the first that
  * is offered, else English. Only a reader who asks for none gets `own`.
  */
 export function languageOf(

@@ -8,12 +8,16 @@ import { promisify } from "node:util";
 import { userAccount } from "../../daemon/domain/ids.ts";
 import { isMoneyRow } from "../../daemon/domain/money/ledger.ts";
 import { totalAmount } from "../../daemon/domain/sum.ts";
+import { textOf } from "../../daemon/ipp-protocol/build.ts";
+import { operations } from "../../daemon/ipp-protocol/codes.ts";
+import { derivePrinterUuid } from "../../daemon/ipp/server/printer/identity.ts";
 import { systemClock } from "../../daemon/runtime/clock.ts";
 import { loadFileKey } from "../../daemon/runtime/file-key.ts";
 import { systemRandom } from "../../daemon/runtime/random.ts";
 import { openSecrets } from "../../daemon/runtime/secrets.ts";
 import { listedSecretsFrom } from "../../daemon/state/feature-levels.ts";
 import { password } from "../daemon/http/api-fixture.ts";
+import { sendIpp } from "../daemon/ipp/ipp-client.ts";
 import { type ReleasedCluster, releasedConfig, timeOf } from "../released/released-data.ts";
 import { proxyLinks } from "../rig/proxies.ts";
 import { Site, until } from "../rig/site.ts";
@@ -27,6 +31,7 @@ import { fetchUser } from "./hall.ts";
 const folder = join(import.meta.dirname, "../released");
 const run = promisify(execFile);
 const observer = 2;
+const sharedName = "print.school.example";
 
 for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
   const name = basename(archive, ".tar.gz");
@@ -58,6 +63,7 @@ for (const archive of globSync(join(folder, "cluster-*.tar.gz")).sort()) {
     await assertBookedOnce(site, held);
     await until(async () => (await site.view(observer))?.level === today.level, "the level rises");
     if (isExposed) await assertSecretsWithdrawn(site, held);
+    await assertOnePrinter(site);
 
     await site.stop(observer);
     await site.restart(observer);
@@ -94,6 +100,33 @@ async function assertBookedOnce(site: Site, held: ReleasedCluster): Promise<void
       assert.partialDeepStrictEqual(await fetchUser(box, login), { login, balance, reserved: 0 });
   }
 }
+
+/** Under a shared name all boxes are the printer that the first box was; at its own address each keeps its UUID. */
+async function assertOnePrinter(site: Site): Promise<void> {
+  await site.sendWithRetries(0, "PATCH", "settings", { values: { names: sharedName } });
+  const hasName = async (i: number) =>
+    JSON.stringify(await site.sendWithRetries(i, "GET", "settings")).includes(sharedName);
+  for (const i of site.stations.keys()) await until(() => hasName(i), "the box has the name");
+  const { queues } = await site.running(0).client.call("GET /api/v1/queues", {});
+  const name = queues[0]?.name ?? assert.fail("no queue");
+  const own = site.stations.map(({ id }) => `urn:uuid:${derivePrinterUuid(id, name)}`);
+  assert.deepEqual(await listPrinterUuids(site, name, "127.0.0.1"), own);
+  assert.deepEqual(await listPrinterUuids(site, name, "Print.School.Example.:631"), [own[0], own[0], own[0]]);
+}
+
+/** Asks each box for a queue's UUID, as a client that calls it `host`. */
+const listPrinterUuids = (site: Site, queue: string, host: string): Promise<(string | undefined)[]> =>
+  Promise.all(
+    site.stations.map(async ({ ipp }) => {
+      const request = {
+        code: operations.getPrinterAttributes,
+        printer: `/ipp/print/${queue}`,
+        headers: { host },
+      };
+      const { message } = await sendIpp(Number(new URL(ipp).port), request);
+      return textOf(message.groups[1], "printer-uuid");
+    }),
+  );
 
 async function assertSecretsWithdrawn(site: Site, held: ReleasedCluster): Promise<void> {
   const voter = site.running(0);

@@ -34,7 +34,14 @@ export { findEncryptedOrigin } from "./encryption.ts";
 export { handlers } from "./handlers.ts";
 export { describeTestResult, toClockView } from "./network-view.ts";
 export { testNameOfBoxes, testPublicAddress } from "./public-address-trial.ts";
-export { boxOrigin, isPublicHost, linkOrigin, publicAddressOf, publicOrigin } from "./public-origin.ts";
+export {
+  boxOrigin,
+  findUuidBox,
+  isPublicHost,
+  linkOrigin,
+  publicAddressOf,
+  publicOrigin,
+} from "./public-origin.ts";
 export { addSecurityTxt } from "./security-txt.ts";
 export type { NetworkService } from "./service.ts";
 export { addHstsHeader, addTrustRoutes } from "./trust.ts";

@@ -1,4 +1,6 @@
 // The origin of every link that a box hands out: in mails, on paper, in QR codes and to other services.
+import type { Core } from "../../core.ts";
+import type { BoxId } from "../../domain/ids.ts";
 import { pageAddress } from "../../runtime/addresses.ts";
 import { replaceUrlHost } from "./certificates/host-names.ts";
 import type { NetworkContext } from "./service.ts";
@@ -34,6 +36,17 @@ export function boxOrigin(parts: LinkParts, wanted = ownOrigin(parts)): string {
 
 export const isPublicHost = (parts: Pick<LinkParts, "accounting">, host: string): boolean =>
   URL.parse(publicAddressOf(parts) ?? "")?.hostname === host;
+
+/** Returns the box from whose id a queue's UUID is derived for a client that calls `host`. */
+export function findUuidBox(
+  core: Pick<Core, "accounting" | "box" | "config">,
+  host: string,
+  hash?: string,
+): BoxId {
+  const name = host.toLowerCase().replace(/\.$/, "");
+  const isShared = core.config.names.some((each) => each.toLowerCase() === name) || isPublicHost(core, name);
+  return isShared ? core.accounting.query({ name: "shared-uuid-box", box: core.box, hash }) : core.box;
+}
 
 /** Returns the origin of this box's own listener, with TLS if it has that. Empty until it listens. */
 export function ownOrigin({ addresses }: Pick<LinkParts, "addresses">): string {

@@ -11,9 +11,9 @@ import { getQueueOffer } from "../../ipp/server/queue-capabilities.ts";
 import type { BoxSettings } from "../../settings/layered-settings.ts";
 import type { Printing } from "../../printing/start.ts";
 import { type Addresses, isExternalHost, portOf } from "../../runtime/addresses.ts";
-import { checkDiscoveryZone, type ExpectedService, type ZoneFinding } from "../network/index.ts";
+import { checkDiscoveryZone, type ExpectedService, findUuidBox, type ZoneFinding } from "../network/index.ts";
 
-interface Parts extends Pick<Core, "accounting" | "box"> {
+interface Parts extends Pick<Core, "accounting" | "box" | "config"> {
   readonly printing: Pick<Printing, "reads">;
   readonly addresses: Addresses;
   readonly settings: Pick<BoxSettings, "config" | "follow">;
@@ -33,13 +33,14 @@ export interface AdvertisedQueues {
 export function createAdvertisedQueues({
   accounting,
   box,
+  config,
   printing,
   addresses,
   settings,
   publicName,
 }: Parts): AdvertisedQueues {
   const service = { reads: printing.reads, query: accounting.query.bind(accounting) };
-  const list = (): readonly AdvertisedQueue[] => {
+  const list = (identity = box): readonly AdvertisedQueue[] => {
     const endpoints = (["ipp", "ipps"] as const).flatMap((type) => {
       const at = addresses[type];
       const isOpen = type === "ipps" || settings.config.listen.plainIpp;
@@ -51,7 +52,7 @@ export function createAdvertisedQueues({
       .query({ name: "queues" })
       .flatMap((queue) =>
         endpoints.map((endpoint) =>
-          buildAdvertisement(getQueueOffer(queue, service), box, endpoint, undefined),
+          buildAdvertisement(getQueueOffer(queue, service), identity, endpoint, undefined),
         ),
       );
   };
@@ -66,7 +67,10 @@ export function createAdvertisedQueues({
         unfollow();
       };
     },
-    zone: () => formatZoneLines(list(), publicName() ?? hostname()),
+    zone() {
+      const host = publicName() ?? hostname();
+      return formatZoneLines(list(findUuidBox({ accounting, box, config }, host)), host);
+    },
     check: (domain) => checkDiscoveryZone(domain, list().map(toExpectedService)),
   };
 }

@@ -6,7 +6,7 @@ import type { Queue } from "../../domain/printers/printing.ts";
 import { findAttribute, outOfBand, textOf } from "../../ipp-protocol/build.ts";
 import { statuses } from "../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../ipp-protocol/message.ts";
-import { type IppResponse, unsupportedResponse } from "./responses.ts";
+import { type IppResponse, translated, unsupportedResponse } from "./responses.ts";
 
 export const passwordEncryptions = ["none", "sha2-256"] as const;
 /** Maximum length of a PIN: as many digits as a keypad accepts. */
@@ -42,9 +42,5 @@ export function readJobPassword(operation: Group, queue: Queue): string | undefi
     outOfBand("job-password", tags.unsupportedValue),
     ...[findAttribute(operation, "job-password-encryption") ?? []].flat(),
   ];
-  return unsupportedResponse(
-    statuses.attributesOrValuesNotSupported,
-    echoed,
-    "This queue cannot keep the job until that PIN is typed.",
-  );
+  return unsupportedResponse(statuses.attributesOrValuesNotSupported, echoed, translated("ipp.options.pin"));
 }

@@ -42,7 +42,7 @@ import {
 } from "./operations/subscriptions.ts";
 import { watchOperation } from "./refused-operations.ts";
 import { type Call, type Connection, type IppContext, isCall, parseCall } from "./request-validation.ts";
-import { type IppResponse, isSupportedVersion, okResponse, statusResponse } from "./responses.ts";
+import { type IppResponse, isSupportedVersion, okResponse, statusResponse, translated } from "./responses.ts";
 
 export type Operation = (call: Call, context: IppContext) => IppResponse | Promise<IppResponse>;
 
@@ -151,9 +151,8 @@ export async function runOperation(
   if (mustSignIn(call, context)) return authChallenge;
   return watchOperation(call, context, async () => {
     if (!adminOperations.has(message.code) || mayOperate(call, context)) return operation(call, context);
-    return connection.secure
-      ? statusResponse(statuses.notAuthorized, "This is for administrators.")
-      : statusResponse(statuses.notAuthenticated, "This is for administrators, who sign in over ipps.");
+    const status = connection.secure ? statuses.notAuthorized : statuses.notAuthenticated;
+    return statusResponse(status, translated("ipp.administrators"));
   });
 }
 

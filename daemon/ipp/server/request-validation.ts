@@ -9,11 +9,12 @@ import { operations, statuses } from "../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
 import type { Clock } from "../../runtime/clock.ts";
 import type { RecordSecurityEvent } from "../../runtime/security-events.ts";
-import { type Language, languageOf } from "../../words/index.ts";
+import type { Language } from "../../words/index.ts";
 import type { UnpackLimits } from "./compression.ts";
+import { chooseIppLanguage, type IppLanguages } from "./language.ts";
 import type { Notify } from "./notify/notify.ts";
 import type { PrintService } from "./print-service-interface.ts";
-import { type IppResponse, isSupportedVersion, statusResponse } from "./responses.ts";
+import { type IppResponse, isSupportedVersion, statusResponse, translated } from "./responses.ts";
 import { type IppTarget, parseIppTarget } from "./target.ts";
 
 /** What the HTTP connection reveals about the sender of a request. */
@@ -34,8 +35,9 @@ export interface Connection {
 export interface IppContext extends Omit<Notify, "close"> {
   readonly service: PrintService;
   readonly clock: Clock;
-  /** A stable id of this box, from which `printer-uuid` is derived. */
-  readonly identity: string;
+  /** The stable id from which `printer-uuid` is derived, for the host and the personal URI that a client calls. */
+  readonly identity: (host: string, tokenHash?: string) => string;
+  readonly languages: () => IppLanguages;
   /** Quoin's version, reported as each queue's firmware version. */
   readonly version: string;
   readonly currency: string;
@@ -105,7 +107,7 @@ export function parseCall(
     : parseIppTarget(operation, connection.path);
   if (typeof target === "string") return statusResponse(statuses.badRequest, target);
   const resolved = target === serverTarget ? emptyTarget : resolveTarget(target, connection, context);
-  if (resolved === undefined) return statusResponse(statuses.notFound, "There is no such queue here.");
+  if (resolved === undefined) return statusResponse(statuses.notFound, translated("ipp.queue.unknown"));
   return {
     message,
     operation,
@@ -116,7 +118,7 @@ export function parseCall(
     tokenHash: resolved.tokenHash,
     box: target.box === true,
     template: groupOf(message, tags.job)?.attributes ?? [],
-    language: languageOf(textOf(operation, "attributes-natural-language")),
+    language: chooseIppLanguage(context.languages(), textOf(operation, "attributes-natural-language")),
     named: stripControlCharacters(textOf(operation, "requesting-user-name") ?? ""),
     proven: resolved.proven ?? connection.signedIn,
     jobNumber: target.job ?? numberOf(operation, "job-id"),

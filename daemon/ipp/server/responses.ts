@@ -4,16 +4,22 @@ import { attribute, charsetAndLanguage, findAttribute, group } from "../../ipp-p
 import { statuses } from "../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, type Message, tags } from "../../ipp-protocol/message.ts";
 import { type Fault, isFault } from "../../runtime/faults.ts";
-import type { Language } from "../../words/index.ts";
+import { type Key, type Language, say, type Values } from "../../words/index.ts";
 import { refusalIppStatus } from "../../words/refusals.ts";
 import { refusalSentence } from "../../words/refusal-sentence.ts";
+
+/** A sentence for people, in any language; or a plain string, in English, about a request that is malformed. */
+type Sentence = string | ((language: Language) => string);
+
+export const translated =
+  <K extends Key>(key: K, ...values: Values<K>): Sentence =>
+  (language) =>
+    say(language, key, ...values);
 
 export interface IppResponse {
   readonly status: number;
   /** The `status-message`. Clients log it, but only some show it to the user. */
-  readonly sentence?: string;
-  /** Language of `sentence`; defaults to English. */
-  readonly language?: Language;
+  readonly sentence?: Sentence;
   /** Extra attributes for the operation group, after `status-message`. */
   readonly operation?: readonly Attribute[];
   /** Groups that follow the operation group. */
@@ -34,8 +40,8 @@ export class DocumentError extends Error {
   }
 }
 
-/** A response with a status and an English `status-message`. */
-export const statusResponse = (status: number, sentence: string): IppResponse => ({ status, sentence });
+/** A response with a status and a `status-message`. */
+export const statusResponse = (status: number, sentence: Sentence): IppResponse => ({ status, sentence });
 
 /** A successful response with these groups. */
 export const okResponse = (...groups: readonly Group[]): IppResponse => ({ status: statuses.ok, groups });
@@ -44,7 +50,7 @@ export const okResponse = (...groups: readonly Group[]): IppResponse => ({ statu
 export const unsupportedResponse = (
   status: number,
   attributes: readonly Attribute[],
-  sentence: string,
+  sentence: Sentence,
 ): IppResponse => ({
   status,
   sentence,
@@ -59,7 +65,7 @@ export function unsupportedAttributeResponse(
   status: number,
   operation: Group,
   name: string,
-  sentence: string,
+  sentence: Sentence,
 ): IppResponse {
   const attribute = findAttribute(operation, name);
   return attribute === undefined
@@ -68,10 +74,9 @@ export function unsupportedAttributeResponse(
 }
 
 /** A response with the IPP status of a refusal, and its message in the caller's language. */
-export const refusalResponse = (refusal: Refusal, language: Language, currency: string): IppResponse => ({
+export const refusalResponse = (refusal: Refusal, currency: string): IppResponse => ({
   status: refusalIppStatus(refusal.refused),
-  sentence: refusalSentence(language, refusal, currency),
-  language,
+  sentence: (language) => refusalSentence(language, refusal, currency),
 });
 
 const statusOfFault: Readonly<Partial<Record<Fault["code"], number>>> = {
@@ -92,10 +97,10 @@ export function toErrorResponse(error: unknown): { readonly answer: IppResponse;
   const status = isFault(error) ? statusOfFault[error.code] : undefined;
   if (status !== undefined)
     return {
-      answer: statusResponse(status, "The box cannot take this now. Nothing was lost; try again."),
+      answer: statusResponse(status, translated("ipp.busy")),
       known: true,
     };
-  return { answer: statusResponse(statuses.internalError, "The box made a mistake."), known: false };
+  return { answer: statusResponse(statuses.internalError, translated("ipp.failed")), known: false };
 }
 
 /** Maximum length of `status-message` (RFC 8011 §4.1.6.2). */
@@ -108,15 +113,12 @@ const maxStatusMessageBytes = 255;
 export function buildResponseMessage(
   answer: IppResponse,
   request: { readonly version: readonly [number, number]; readonly requestId: number },
-  requestedLanguage: Language,
+  language: Language,
 ): Message {
-  const operation = [
-    ...charsetAndLanguage(answer.sentence === undefined ? requestedLanguage : (answer.language ?? "en")),
-  ];
-  if (answer.sentence !== undefined)
-    operation.push(
-      attribute("status-message", tags.text, truncateUtf8(answer.sentence, maxStatusMessageBytes)),
-    );
+  const operation = [...charsetAndLanguage(typeof answer.sentence === "string" ? "en" : language)];
+  const sentence = typeof answer.sentence === "function" ? answer.sentence(language) : answer.sentence;
+  if (sentence !== undefined)
+    operation.push(attribute("status-message", tags.text, truncateUtf8(sentence, maxStatusMessageBytes)));
   operation.push(...(answer.operation ?? []));
   return {
     version: chooseResponseVersion(request.version),

@@ -25,11 +25,12 @@ import type { Log } from "../../runtime/log.ts";
 import type { RecordSecurityEvent } from "../../runtime/security-events.ts";
 import type { PaceLimits } from "../../runtime/sender-pace.ts";
 import type { Tls } from "../../runtime/tls.ts";
-import { type Language, languageOf } from "../../words/index.ts";
+import { languages } from "../../words/index.ts";
 import { SignIns } from "./basic-authentication.ts";
 import { Body, ClientGone, type DrainLimits } from "./body.ts";
 import { statusForClient } from "./client-quirks.ts";
 import { type UnpackLimits, unpackLimits } from "./compression.ts";
+import { chooseIppLanguage } from "./language.ts";
 import { type Notify, openNotify } from "./notify/notify.ts";
 import { authChallenge, runOperation } from "./operations.ts";
 import { createIppPort } from "./port.ts";
@@ -97,8 +98,8 @@ export interface IppServerOptions {
   readonly onlyTls?: boolean;
   /** Says whether requests without TLS are answered at present. By default they are. */
   readonly acceptsPlain?: () => boolean;
-  /** A stable id of this box, from which `printer-uuid` is derived. */
-  readonly identity?: string;
+  readonly identity?: IppContext["identity"];
+  readonly languages?: IppContext["languages"];
   readonly version?: string;
   readonly currency?: string;
   /**
@@ -126,7 +127,8 @@ const maxHttpHeaderBytes = 16 * 1024;
 const buildContext = (deps: IppServerOptions, notify: Notify, limits: IppLimits): IppContext => ({
   service: deps.service,
   clock: deps.clock,
-  identity: deps.identity ?? "quoin",
+  identity: deps.identity ?? (() => "quoin"),
+  languages: deps.languages ?? (() => languages),
   version: deps.version ?? "0.0.0",
   currency: deps.currency ?? "EUR",
   unpack: limits.unpack,
@@ -301,7 +303,7 @@ async function handleIppRequest(
     buildResponseMessage(
       { ...response, status: statusForClient(response.status, request.code, connection.userAgent) },
       request,
-      requestLanguageOf(request),
+      chooseIppLanguage(context.languages(), textOf(request.groups[0], "attributes-natural-language")),
     );
   try {
     message = await readMessage(body, context.clock, limits.attributesMs);
@@ -323,9 +325,6 @@ async function handleIppRequest(
 
 /** Marks a request that lacks even the eight header bytes needed for an IPP response. */
 const notIpp = "nonsense";
-
-const requestLanguageOf = (message: Message): Language =>
-  languageOf(textOf(message.groups[0], "attributes-natural-language"));
 
 async function readMessage(body: Body, clock: Clock, withinMs: number): Promise<Message> {
   const reader = new MessageReader(maxRequestHeaderBytes);

@@ -1,8 +1,22 @@
-// English texts for IPP clients: why a job cannot be changed, and the events sent to subscribers.
+// English texts for IPP clients: status messages, and the events sent to subscribers.
 
 export const events = {
   "ipp.job.not-yours": "This job is somebody else's.",
   "ipp.job.needs-proof": "Only its owner can change this job. Use your page, password or personal address.",
+  "ipp.administrators": "This needs an administrator's password, over ipps.",
+  "ipp.busy": "The box is busy or unavailable. Try again.",
+  "ipp.failed": "The box had an internal error.",
+  "ipp.job.destroyed": "This document was deleted after printing.",
+  "ipp.job.held": "Print this document at the printer or from your page.",
+  "ipp.job.unknown": "This job wasn't found, or has ended.",
+  "ipp.job.wrong-state": "Not possible in this job's state: {state}.",
+  "ipp.options.fixed": "Some of these options can't be changed after sending.",
+  "ipp.options.ignored": "Not possible here, so left out: {options}.",
+  "ipp.options.pin": "This printer can't protect the job with that PIN.",
+  "ipp.options.refused": "This printer doesn't offer all of these options.",
+  "ipp.queue.in-service": "{queue} is in service.",
+  "ipp.queue.unknown": "There is no printer at this address.",
+  "ipp.supply": "Supply",
   "event.job-created": "{title} was received.",
   "event.job-completed": "{title} is done.",
   "event.job-stopped": "{title} is stuck at the printer.",

@@ -2,6 +2,7 @@
 // held.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { BoxId, JobId } from "../../../daemon/domain/ids.ts";
 import {
   boolean,
   groupsOf,
@@ -221,4 +222,23 @@ test("a held job is reported as completed only to CUPS before 2.4, which would o
     [jobStates["pending-held"], ["job-incoming"]],
   );
   assert.equal(groupsOf(open.message, tags.job).length, 1);
+});
+
+test("another box's job of the same number is not listed, and is canceled only with all jobs", async (context) => {
+  const { service, port, secure } = await startServer(context);
+  const asOwner = { printer: "/ipp/print/named", secure: true, headers: basic("ann", "secret") };
+  const number = jobIdOf(await sendIpp(secure, print("/ipp/print/named", asOwner)));
+  const own = service.find(number) ?? assert.fail("no job");
+  const twin = { ...own, job: { ...own.job, id: "twin" as JobId, spoolBox: "other" as BoxId } };
+  context.mock.method(service, "list", () => [own, twin]);
+  const cancel = context.mock.method(service, "cancel", async () => ({ done: true }));
+  const listed = await sendIpp(port, { code: operations.getJobs, printer: "/ipp/print/named" });
+  assert.equal(listed.jobs.length, 1);
+  const code = operations.cancelMyJobs;
+  await sendIpp(secure, { ...asOwner, code, operation: [integer("job-ids", number)] });
+  await sendIpp(secure, { ...asOwner, code });
+  assert.deepEqual(
+    cancel.mock.calls.map((call) => call.arguments[0]),
+    [own.job.id, own.job.id, "twin"],
+  );
 });

@@ -9,6 +9,7 @@ const root = join(import.meta.dirname, "../../..");
 /** The files of the daemon that write to the public. */
 const daemonSources = [
   "daemon/terminals/*.ts",
+  "daemon/ipp/server/**/*.ts",
   "daemon/http/error-responses.ts",
   "daemon/features/credit/credit-breakdown-view.ts",
   "daemon/features/jobs/{color-elsewhere,mail-answer}.ts",

@@ -5,6 +5,7 @@ import type { Core } from "../../../core.ts";
 import type { LoginKeeper } from "../../../domain/people/erasure.ts";
 import { defined } from "../../../domain/defined.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
+import { listIppLanguages } from "../../../ipp/server/language.ts";
 import { openNotify } from "../../../ipp/server/notify/notify.ts";
 import { openSubscriptionStorage } from "../../../ipp/server/notify/subscription-file.ts";
 import { createIppServer, type IppServerOptions } from "../../../ipp/server/server.ts";
@@ -15,6 +16,7 @@ import type { ProxyWatch } from "../../../runtime/proxy-watch.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { Shutdown } from "../../../runtime/shutdown.ts";
 import type { Tls } from "../../../runtime/tls.ts";
+import { findUuidBox } from "../../network/index.ts";
 import { type SignIn, withoutProtectedRoles } from "../../sign-in/index.ts";
 import { createPrintService, type PrintServiceParts } from "./ipp-print-adapter.ts";
 import { startLegacyListener } from "./lpd-listener.ts";
@@ -106,7 +108,17 @@ export async function createJobListeners(parts: JobListenerParts): Promise<IppLi
 }
 
 async function openIppPorts(
-  { clock, version, box, config, log, shutdown, recordSecurityEvent, proxyWatch }: JobListenerParts,
+  {
+    accounting,
+    clock,
+    version,
+    box,
+    config,
+    log,
+    shutdown,
+    recordSecurityEvent,
+    proxyWatch,
+  }: JobListenerParts,
   shared: Pick<IppServerOptions, "service" | "notify" | "tls">,
   { ipp, ipps }: ListenAddresses,
   addresses: Addresses,
@@ -120,7 +132,8 @@ async function openIppPorts(
       clock,
       version,
       log: log.child(scheme),
-      identity: box,
+      identity: (host, tokenHash) => findUuidBox({ accounting, box, config }, host, tokenHash),
+      languages: () => listIppLanguages({ accounting, config }),
       currency: config.currency,
       recordSecurityEvent,
       proxyWatch,

@@ -35,7 +35,7 @@ export interface QueueEvent {
 }
 
 export interface QueueEventsDeps {
-  readonly service: Pick<PrintService, "query" | "conditions" | "find" | "follow" | "list" | "reads">;
+  readonly service: Pick<PrintService, "box" | "query" | "conditions" | "find" | "follow" | "list" | "reads">;
   readonly clock: Pick<Clock, "now">;
   readonly jobsOf: (queue: QueueName) => QueueCount;
   readonly onEvent: (queueEvent: QueueEvent) => void;
@@ -75,7 +75,10 @@ export class QueueEvents {
     if (!isEnabled) this.#jobs = undefined;
     else
       this.#jobs ??= new Map(
-        this.#deps.service.list({ ended: false }).map((view) => [view.job.number, view]),
+        this.#deps.service
+          .list({ ended: false })
+          .filter(({ job }) => job.spoolBox === this.#deps.service.box)
+          .map((view) => [view.job.number, view]),
       );
   }
 

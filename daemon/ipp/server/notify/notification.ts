@@ -16,7 +16,7 @@ import {
 } from "../../../ipp-protocol/build.ts";
 import { jobStates, printerStates } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, type Group, tags } from "../../../ipp-protocol/message.ts";
-import { fill, type Key, languageOf } from "../../../words/index.ts";
+import { fill, type Key } from "../../../words/index.ts";
 import { stateForClient } from "../client-quirks.ts";
 import { truncateUtf8 } from "../responses.ts";
 import { queuePath } from "../target.ts";
@@ -35,7 +35,7 @@ export function buildNotificationGroup(
   queue: Queue,
   mayAccess: boolean,
 ): Group {
-  const language = languageOf(subscription.language);
+  const { language } = subscription;
   const { at, job, printerState } = queueEvent;
   // Report the most specific event name, even if the client subscribed to a general one.
   const [specificEvent = event] = queueEvent.events;

@@ -14,12 +14,13 @@ import {
   okResponse,
   refusalResponse,
   statusResponse,
+  translated,
   unsupportedAttributeResponse,
 } from "../responses.ts";
 import { type AddressedJob, buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
 
 const wrongStateResponse = (found: AddressedJob): IppResponse =>
-  statusResponse(statuses.notPossible, `The job is ${found.state.state}.`);
+  statusResponse(statuses.notPossible, translated("ipp.job.wrong-state", { state: found.state.state }));
 
 /** Cancel-Job: cancels a job that the caller may change and that has not ended. */
 export async function cancelJob(call: Call, context: IppContext): Promise<IppResponse> {
@@ -27,7 +28,7 @@ export async function cancelJob(call: Call, context: IppContext): Promise<IppRes
   if (!isAddressedJob(found)) return found;
   if (isEnded(found.state.state)) return wrongStateResponse(found);
   const result = await context.service.cancel(found.view.job.id, actorOfCall(call));
-  return isRefusal(result) ? refusalResponse(result, call.language, context.currency) : okResponse();
+  return isRefusal(result) ? refusalResponse(result, context.currency) : okResponse();
 }
 
 /**
@@ -35,63 +36,45 @@ export async function cancelJob(call: Call, context: IppContext): Promise<IppRes
  * someone else's or has ended (PWG 5100.11 §5.3).
  */
 export async function cancelMyJobs(call: Call, context: IppContext): Promise<IppResponse> {
-  const { queue, operation } = call;
+  const { queue } = call;
   if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
   const live = context.service
     .list({ ended: false })
     .filter(({ job }) => (call.box || job.queue === queue.name) && isCallersJob(call, job, context.service));
-  const ownJobs = new Map(
-    live
-      .filter((view) => !isEnded(jobStateForCall(call, view, findJobQueue(view, context)).state))
-      .map((view) => [view.job.number, view]),
+  const unfinished = live.filter(
+    (view) => !isEnded(jobStateForCall(call, view, findJobQueue(view, context)).state),
   );
-  const ids = numbersOf(operation, "job-ids");
-  if (ids.some((id) => !ownJobs.has(id))) {
-    return unsupportedAttributeResponse(
-      statuses.notPossible,
-      call.operation,
-      "job-ids",
-      "One of the jobs is not yours, or is over.",
-    );
-  }
-  const chosen: readonly JobView[] =
-    ids.length === 0
-      ? [...ownJobs.values()]
-      : ids.map((id) => ownJobs.get(id)).filter((view) => view !== undefined);
-  return cancelAll(chosen, call, context);
+  return cancelChosen(unfinished, call, context);
 }
 
 /** Cancel-Jobs, for administrators: cancels all jobs of a queue, or those in `job-ids` (PWG 5100.11 §5.2). */
 export async function cancelJobs(call: Call, context: IppContext): Promise<IppResponse> {
   const { queue } = call;
   if (queue === undefined) return statusResponse(statuses.badRequest, "There is no printer-uri.");
-  const live = new Map(
-    context.service
-      .list({ ended: false })
-      .filter(({ job }) => job.queue === queue.name)
-      .map((view) => [view.job.number, view]),
-  );
-  const ids = numbersOf(call.operation, "job-ids");
-  if (ids.some((id) => !live.has(id)))
+  const live = context.service.list({ ended: false }).filter(({ job }) => job.queue === queue.name);
+  return cancelChosen(live, call, context);
+}
+
+/** Cancels the jobs that `job-ids` names, or else all. A number names a job of this box: others use it too. */
+async function cancelChosen(
+  views: readonly JobView[],
+  call: Call,
+  context: IppContext,
+): Promise<IppResponse> {
+  const ids = new Set(numbersOf(call.operation, "job-ids"));
+  const named = views.filter(({ job }) => job.spoolBox === context.service.box && ids.has(job.number));
+  if (named.length < ids.size)
     return unsupportedAttributeResponse(
       statuses.notPossible,
       call.operation,
       "job-ids",
-      "One of the jobs is over.",
+      translated("ipp.job.unknown"),
     );
-  return cancelAll(
-    ids.length === 0 ? [...live.values()] : ids.flatMap((id) => live.get(id) ?? []),
-    call,
-    context,
-  );
-}
-
-async function cancelAll(views: readonly JobView[], call: Call, context: IppContext): Promise<IppResponse> {
-  for (const { job } of views) {
+  for (const { job } of ids.size === 0 ? views : named) {
     const result = await context.service.cancel(job.id, actorOfCall(call));
     // A job that has just ended by itself counts as canceled.
     if (isRefusal(result) && result.refused !== "job-not-possible" && result.refused !== "job-not-found")
-      return refusalResponse(result, call.language, context.currency);
+      return refusalResponse(result, context.currency);
   }
   return okResponse();
 }
@@ -128,10 +111,7 @@ async function changeHold(call: Call, context: IppContext, hold: Hold): Promise<
     return wrongStateResponse(found);
   const currentHold = holdKeywordOf(job);
   if (hold === "no-hold" && currentHold === hold)
-    return statusResponse(
-      statuses.notPossible,
-      "The job is not held by its client; its owner releases it at the printer.",
-    );
+    return statusResponse(statuses.notPossible, translated("ipp.job.held"));
   if (hold === currentHold) return buildJobResponse(call, context, job);
   return buildJobResponse(
     call,

@@ -97,10 +97,10 @@ const unknownFormat = refuse("document-format-not-supported");
 
 /** Builds the response that refuses a document's format, with a message that `lp` shows to its user. */
 export function formatRefusalResponse(
-  { operation, language }: Call,
+  { operation }: Call,
   { currency }: IppContext,
   refusal: Refusal,
 ): IppResponse {
-  const answer = refusalResponse(refusal, language, currency);
+  const answer = refusalResponse(refusal, currency);
   return { ...unsupportedAttributeResponse(answer.status, operation, "document-format", ""), ...answer };
 }

@@ -87,6 +87,8 @@ function* listCandidateJobs(
     for (const view of onlyOwnJobs && !ended && queue.mode === "pull" ? views.toReversed() : views) {
       const { job } = view;
       if (
+        // The number of another box's job would lead the client to a job of this box.
+        job.spoolBox !== context.service.box ||
         (job.queue !== queue.name && !call.box) ||
         job.number < firstJobId ||
         (ids && !ids.has(job.number)) ||

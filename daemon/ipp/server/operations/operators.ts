@@ -39,7 +39,7 @@ const createQueueChangeHandler = (change: (now: number) => QueueChange): Handler
       change(context.clock.now()),
       operatorOf(call),
     );
-    return isRefusal(changed) ? refusalResponse(changed, call.language, context.currency) : okResponse();
+    return isRefusal(changed) ? refusalResponse(changed, context.currency) : okResponse();
   });
 
 /** Pause-Printer: pauses the queue. A job already sent to a printer is not stopped. */
@@ -118,7 +118,7 @@ export const cancelCurrentJob = withQueue(async (queue, call, context) => {
   const [current] = listJobsInState(queue, context, "processing");
   if (!current) return idleResponse;
   const result = await context.service.cancel(current.job.id, operatorOf(call));
-  return isRefusal(result) ? refusalResponse(result, call.language, context.currency) : okResponse();
+  return isRefusal(result) ? refusalResponse(result, context.currency) : okResponse();
 });
 
 export const suspendCurrentJob = withQueue(async (queue, call, context) => {

@@ -18,7 +18,13 @@ import { stateAttributes } from "../printer/state.ts";
 import { getQueueOffer } from "../queue-capabilities.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { selectAttributes } from "../requested-attributes.ts";
-import { type IppResponse, okResponse, statusResponse, unsupportedAttributeResponse } from "../responses.ts";
+import {
+  type IppResponse,
+  okResponse,
+  statusResponse,
+  translated,
+  unsupportedAttributeResponse,
+} from "../responses.ts";
 import { queuePath } from "../target.ts";
 import { normalizeFormat } from "./format.ts";
 
@@ -56,7 +62,7 @@ export function getPrinterAttributes(call: Call, context: IppContext): IppRespon
 export function getDefaultPrinter(call: Call, context: IppContext): IppResponse {
   const queue = context.service.query({ name: "default-queue" });
   return queue === undefined
-    ? statusResponse(statuses.notFound, "No queue is the default.")
+    ? statusResponse(statuses.notFound, translated("ipp.queue.unknown"))
     : okResponse(buildPrinterGroup(call, context, queue));
 }
 
@@ -82,8 +88,9 @@ function buildPrinterGroup(call: Call, context: IppContext, queue: Queue): Group
   const subject: PrinterSubject = {
     offer: getQueueOffer(queue, context.service),
     name: printerNameFor(call, queue),
-    uuid: derivePrinterUuid(context.identity, queue.name, call.token),
+    uuid: derivePrinterUuid(context.identity(hostOf(call), call.tokenHash), queue.name, call.token),
     language: call.language,
+    languages: context.languages(),
     version: context.version,
     now: context.clock.now(),
     changes: context.queueEvents.changes(queue.name),

@@ -8,7 +8,7 @@ import { senderOfCall } from "../call-identity.ts";
 import { readTicket } from "../job-template-reader.ts";
 import { getQueueOffer } from "../queue-capabilities.ts";
 import type { Call, IppContext } from "../request-validation.ts";
-import { type IppResponse, statusResponse, unsupportedResponse } from "../responses.ts";
+import { type IppResponse, statusResponse, translated, unsupportedResponse } from "../responses.ts";
 import { buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
 
 /** Creates a reprint operation. If `asks` is true, the client may request different job options. */
@@ -16,26 +16,21 @@ const createReprintOperation =
   ({ asks }: { readonly asks: boolean }) =>
   async (call: Call, context: IppContext): Promise<IppResponse> => {
     if (!context.service.reprints)
-      return statusResponse(
-        statuses.operationNotSupported,
-        "Documents are destroyed here once they are printed.",
-      );
+      return statusResponse(statuses.operationNotSupported, translated("ipp.job.destroyed"));
     const found = findOwnedJob(call, context);
     if (!isAddressedJob(found)) return found;
     const { view, queue } = found;
     const { job } = view;
-    if (!isEnded(view.state)) return statusResponse(statuses.notPossible, "The job has not ended yet.");
+    if (!isEnded(view.state))
+      return statusResponse(statuses.notPossible, translated("ipp.job.wrong-state", { state: view.state }));
     const sender = queue && senderOfCall(call, queue, context.service);
     // At a shared computer, the caller might be someone other than the user who sent the original job. Such a
     // caller must not get the document as a job of their own.
     if (isUnowned(job) || (sender && sender.user !== job.sender.user))
-      return statusResponse(statuses.notAuthorized, "This job is somebody else's.");
+      return statusResponse(statuses.notAuthorized, translated("ipp.job.not-yours"));
     const document = context.service.printed(job.id, job.document?.pdf);
     if (queue === undefined || sender === undefined || document === undefined || job.document === undefined)
-      return statusResponse(
-        statuses.notPossible,
-        "The document is gone: it was destroyed after it was printed.",
-      );
+      return statusResponse(statuses.notPossible, translated("ipp.job.destroyed"));
     const before = { ticket: job.ticket, heldByClient: false };
     const requested = readTicket(asks ? call.template : [], getQueueOffer(queue, context.service), before);
     const { ticket, heldByClient, unsupported: ignored } = requested;
@@ -43,7 +38,7 @@ const createReprintOperation =
       return unsupportedResponse(
         statuses.attributesOrValuesNotSupported,
         ignored,
-        "This queue cannot do all of it.",
+        translated("ipp.options.refused"),
       );
     // Drop the original job's hold-until time, which has passed.
     const { holdUntil: _, ...carriedOver } = pickCarriedFields(job);

@@ -10,7 +10,13 @@ import { holdKeywordOf, readTicket, settableJobAttributes, toHoldFields } from "
 import type { JobChange } from "../print-service-interface.ts";
 import { getQueueOffer } from "../queue-capabilities.ts";
 import { type Call, type IppContext, stripControlCharacters } from "../request-validation.ts";
-import { type IppResponse, statusResponse, truncateUtf8, unsupportedResponse } from "../responses.ts";
+import {
+  type IppResponse,
+  statusResponse,
+  translated,
+  truncateUtf8,
+  unsupportedResponse,
+} from "../responses.ts";
 import { buildJobResponse, findOwnedJob, isAddressedJob } from "./target-job.ts";
 
 /** For each IPP job attribute, the print settings to reset when a client deletes that attribute. */
@@ -48,19 +54,15 @@ export async function setJobAttributes(call: Call, context: IppContext): Promise
   const found = findOwnedJob(call, context);
   if (!isAddressedJob(found)) return found;
   const { view, queue, state } = found;
-  if (queue === undefined) return statusResponse(statuses.notFound, "The job's queue is gone.");
+  if (queue === undefined) return statusResponse(statuses.notFound, translated("ipp.queue.unknown"));
   if (call.template.length === 0) return statusResponse(statuses.badRequest, "There are no job attributes.");
   const readOnly = call.template.filter(({ name }) => !settableJobAttributes.includes(name));
   if (readOnly.length > 0) {
     const notSettable = readOnly.map(({ name }) => outOfBand(name, tags.notSettable));
-    return unsupportedResponse(
-      statuses.attributesNotSettable,
-      notSettable,
-      "Not all of these can be changed once the job is made.",
-    );
+    return unsupportedResponse(statuses.attributesNotSettable, notSettable, translated("ipp.options.fixed"));
   }
   if (isEnded(state.state) || view.state !== "pending-held")
-    return statusResponse(statuses.notPossible, `The job is ${state.state}.`);
+    return statusResponse(statuses.notPossible, translated("ipp.job.wrong-state", { state: state.state }));
   const deleted = call.template.filter(isDeletion);
   const requested = call.template.filter((each) => !isDeletion(each) && each.name !== "job-name");
   const offer = getQueueOffer(queue, context.service);
@@ -75,7 +77,7 @@ export async function setJobAttributes(call: Call, context: IppContext): Promise
     return unsupportedResponse(
       statuses.attributesOrValuesNotSupported,
       impossible,
-      "This queue cannot do all of it.",
+      translated("ipp.options.refused"),
     );
   const title = stripControlCharacters(textOf(call.template, "job-name") ?? "");
   const change: JobChange = {

@@ -20,6 +20,7 @@ import {
   okResponse,
   refusalResponse,
   statusResponse,
+  translated,
   truncateUtf8,
   unsupportedResponse,
 } from "../responses.ts";
@@ -41,8 +42,7 @@ export function validateJob(call: Call, context: IppContext): IppResponse {
   if (isIppResponse(declared)) return declared;
   if (isRefusal(declared)) return formatRefusalResponse(call, context, declared);
   const { queue } = request.submission;
-  if (queue.closed)
-    return refusalResponse(refuse("queue-closed", { name: queue.name }), call.language, context.currency);
+  if (queue.closed) return refusalResponse(refuse("queue-closed", { name: queue.name }), context.currency);
   if (request.ignored.length === 0) return okResponse();
   return { status: statuses.okIgnoredOrSubstituted, groups: [group(tags.unsupported, request.ignored)] };
 }
@@ -55,7 +55,7 @@ export async function printJob(call: Call, context: IppContext): Promise<IppResp
   const document = await openDocument(call, context, request.offer, submission);
   if (isIppResponse(document)) return document;
   try {
-    if (document.isEmpty) return refuseEmptyDocument(call, context, submission);
+    if (document.isEmpty) return refuseEmptyDocument(context, submission);
     const outcome = await context.service.submit(submission, document.format, document.document);
     return withSubscriptions(
       call,
@@ -85,14 +85,10 @@ async function openDocument(
   return formatRefusalResponse(call, context, document);
 }
 
-function refuseEmptyDocument(
-  call: Call,
-  context: IppContext,
-  jobInfo: Pick<Job, "sender" | "title">,
-): IppResponse {
+function refuseEmptyDocument(context: IppContext, jobInfo: Pick<Job, "sender" | "title">): IppResponse {
   const refusal = refuse("document-empty");
   context.service.notifyRefusal(jobInfo, refusal);
-  return refusalResponse(refusal, call.language, context.currency);
+  return refusalResponse(refusal, context.currency);
 }
 
 /** Create-Job: opens a job whose document follows by Send-Document. */
@@ -126,7 +122,7 @@ export async function sendDocument(call: Call, context: IppContext): Promise<Ipp
   if (last === undefined) return statusResponse(statuses.badRequest, "There is no last-document.");
   const found = findOwnedJob(call, context);
   if (!isAddressedJob(found)) return found;
-  if (found.queue === undefined) return statusResponse(statuses.notFound, "The job's queue is gone.");
+  if (found.queue === undefined) return statusResponse(statuses.notFound, translated("ipp.queue.unknown"));
   const offer = getQueueOffer(found.queue, context.service);
   const document = await openDocument(call, context, offer, found.view.job);
   if (isIppResponse(document)) return document;
@@ -202,7 +198,7 @@ function readSubmission(call: Call, context: IppContext): SubmissionRequest | Ip
     return unsupportedResponse(
       statuses.attributesOrValuesNotSupported,
       ignored,
-      "The client wanted all of it or nothing, and this queue cannot do all of it.",
+      translated("ipp.options.refused"),
     );
   }
   const password = readJobPassword(operation, queue);

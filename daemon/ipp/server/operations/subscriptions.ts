@@ -17,6 +17,7 @@ import {
 } from "../../../ipp-protocol/build.ts";
 import { statuses } from "../../../ipp-protocol/codes.ts";
 import { type Group, tags } from "../../../ipp-protocol/message.ts";
+import { chooseIppLanguage } from "../language.ts";
 import { baseUriOf } from "../job-attributes.ts";
 import { callerOf, mayAccessJob } from "../call-identity.ts";
 import { buildNotificationGroup } from "../notify/notification.ts";
@@ -24,7 +25,7 @@ import { parseSubscriptionRequest } from "../notify/subscription-attributes.ts";
 import type { Subscription } from "../notify/subscriptions.ts";
 import type { Call, IppContext } from "../request-validation.ts";
 import { type AttributeDeclaration, selectAttributes } from "../requested-attributes.ts";
-import { type IppResponse, okResponse, statusResponse } from "../responses.ts";
+import { type IppResponse, okResponse, statusResponse, translated } from "../responses.ts";
 import { queuePath } from "../target.ts";
 import { findOwnedJob, isAddressedJob } from "./target-job.ts";
 
@@ -46,7 +47,7 @@ export function createJobSubscriptions(call: Call, context: IppContext): IppResp
   const job = numberOf(call.operation, "notify-job-id") ?? call.jobNumber;
   const found = findOwnedJob({ ...call, jobNumber: job }, context);
   if (!isAddressedJob(found)) return found;
-  if (found.queue === undefined) return statusResponse(statuses.notFound, "The job's queue is gone.");
+  if (found.queue === undefined) return statusResponse(statuses.notFound, translated("ipp.queue.unknown"));
   return buildSubscribeResponse(createSubscriptions(call, context, found.queue, found.view.job.number), call);
 }
 
@@ -265,7 +266,14 @@ export function getNotifications(call: Call, context: IppContext): IppResponse {
         const then = notice.queueEvent.job?.job;
         const current = then && context.service.find(then.number)?.job;
         const mayAccess = then !== undefined && mayAccessJob(call, current ?? then, context.service);
-        return buildNotificationGroup(subscription, notice, baseUriOf(call), queue, mayAccess);
+        const language = chooseIppLanguage(context.languages(), subscription.language);
+        return buildNotificationGroup(
+          { ...subscription, language },
+          notice,
+          baseUriOf(call),
+          queue,
+          mayAccess,
+        );
       });
   });
   const complete = found.every(

@@ -5,13 +5,12 @@ import { isRefusal, type Refusal } from "../../../domain/refusal.ts";
 import { group } from "../../../ipp-protocol/build.ts";
 import { operations, statuses } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
-import { say } from "../../../words/index.ts";
 import type { ClientJobState } from "../client-quirks.ts";
 import { buildShortJobGroup, findJobQueue, jobStateForCall } from "../job-attributes.ts";
 import { mayAccessJob } from "../call-identity.ts";
 import type { JobView } from "../print-service-interface.ts";
 import type { Call, IppContext } from "../request-validation.ts";
-import { type IppResponse, okResponse, refusalResponse, statusResponse } from "../responses.ts";
+import { type IppResponse, okResponse, refusalResponse, statusResponse, translated } from "../responses.ts";
 
 export interface AddressedJob {
   readonly view: JobView;
@@ -29,7 +28,7 @@ export function findAddressedJob(call: Call, context: IppContext): AddressedJob 
   if (call.jobNumber === undefined) return statusResponse(statuses.badRequest, "There is no job-id.");
   const view = context.service.find(call.jobNumber);
   if (view === undefined || (call.queue !== undefined && view.job.queue !== call.queue.name))
-    return statusResponse(statuses.notFound, "There is no such job.");
+    return statusResponse(statuses.notFound, translated("ipp.job.unknown"));
   const queue = findJobQueue(view, context);
   return { view, queue, state: jobStateForCall(call, view, queue) };
 }
@@ -51,10 +50,10 @@ export function findOwnedJob(call: Call, context: IppContext): AddressedJob | Ip
     const status = continueOperations.has(call.message.code)
       ? statuses.notAuthenticated
       : statuses.notAuthorized;
-    return statusResponse(status, say(call.language, "ipp.job.needs-proof"));
+    return statusResponse(status, translated("ipp.job.needs-proof"));
   }
   const sentence = mayBeOwner ? "ipp.job.needs-proof" : "ipp.job.not-yours";
-  return statusResponse(statuses.notAuthorized, say(call.language, sentence));
+  return statusResponse(statuses.notAuthorized, translated(sentence));
 }
 
 /**
@@ -67,7 +66,7 @@ export function buildJobResponse(
   outcome: Job | Refusal,
   ignored: readonly Attribute[] = [],
 ): IppResponse {
-  if (isRefusal(outcome)) return refusalResponse(outcome, call.language, context.currency);
+  if (isRefusal(outcome)) return refusalResponse(outcome, context.currency);
   const view = context.service.find(outcome.number) ?? {
     job: outcome,
     state: outcome.state,
@@ -77,7 +76,7 @@ export function buildJobResponse(
   if (ignored.length === 0) return okResponse(job);
   return {
     status: statuses.okIgnoredOrSubstituted,
-    sentence: `Not possible here, so left out: ${ignored.map((each) => each.name).join(", ")}.`,
+    sentence: translated("ipp.options.ignored", { options: ignored.map((each) => each.name).join(", ") }),
     groups: [group(tags.unsupported, ignored), job],
   };
 }

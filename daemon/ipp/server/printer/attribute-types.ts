@@ -2,6 +2,7 @@
 // `PrinterSubject`, which holds all that is known about the queue.
 import type { PrinterCondition } from "../../../printing/printers/printer-monitor.ts";
 import type { Language } from "../../../words/index.ts";
+import type { IppLanguages } from "../language.ts";
 import type { QueueOffer } from "../queue-capabilities.ts";
 import type { AttributeDeclaration } from "../requested-attributes.ts";
 
@@ -12,6 +13,7 @@ export interface PrinterSubject {
   readonly uuid: string;
   /** The client's language, for messages that people read. */
   readonly language: Language;
+  readonly languages: IppLanguages;
   /** The queue's URIs, each with whether it uses TLS and how senders authenticate. */
   readonly uris: readonly {
     readonly uri: string;

@@ -12,7 +12,6 @@ import {
 } from "../../../ipp-protocol/build.ts";
 import { operations } from "../../../ipp-protocol/codes.ts";
 import { tags } from "../../../ipp-protocol/message.ts";
-import { languages } from "../../../words/index.ts";
 import { compressions } from "../compression.ts";
 import { maxJobPasswordLength, passwordEncryptions, takesPasswords } from "../job-password.ts";
 import { jobTemplateNames, settableJobAttributes } from "../job-template-reader.ts";
@@ -33,10 +32,10 @@ export const capabilityAttributes: readonly PrinterAttribute[] = [
   declareDescription("charset-supported", () =>
     attribute("charset-supported", tags.charset, "utf-8", "us-ascii"),
   ),
-  declareDescription("natural-language-configured", () =>
+  declareDescription("natural-language-configured", ({ languages }) =>
     attribute("natural-language-configured", tags.naturalLanguage, languages[0]),
   ),
-  declareDescription("generated-natural-language-supported", () =>
+  declareDescription("generated-natural-language-supported", ({ languages }) =>
     setOf("generated-natural-language-supported", tags.naturalLanguage, languages),
   ),
   declareDescription("compression-supported", () => keyword("compression-supported", ...compressions)),

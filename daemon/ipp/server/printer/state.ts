@@ -12,6 +12,7 @@ import {
 } from "../../../ipp-protocol/build.ts";
 import { printerStates } from "../../../ipp-protocol/codes.ts";
 import { type Attribute, tags } from "../../../ipp-protocol/message.ts";
+import { say } from "../../../words/index.ts";
 import { reasonSentence, reasonsSentence } from "../../../words/reasons.ts";
 import { computeQueueState } from "../queue-state.ts";
 import { truncateUtf8 } from "../responses.ts";
@@ -63,11 +64,12 @@ const statusAttributes: readonly PrinterAttribute[] = [
  * Lists the supplies of a queue's printers. With several printers, each supply's name starts with its
  * printer's name.
  */
-const suppliesOf = ({ conditions }: PrinterSubject): readonly Supply[] =>
-  conditions.flatMap(({ name, supplies = [] }) =>
-    conditions.length === 1
-      ? supplies
-      : supplies.map((supply) => ({ ...supply, name: `${name}: ${supply.name}` })),
+const suppliesOf = ({ conditions, language }: PrinterSubject): readonly Supply[] =>
+  conditions.flatMap(({ name: printer, supplies = [] }) =>
+    supplies.map((supply) => {
+      const name = supply.name || say(language, "ipp.supply");
+      return { ...supply, name: conditions.length === 1 ? name : `${printer}: ${name}` };
+    }),
   );
 
 /** The supply's level, or RFC 3805's special values: -2 for unknown, -3 for "some left". */
@@ -103,17 +105,23 @@ interface Alert {
  * Lists the alerts that the queue's printers report. If there are none, returns a single `powerUp` alert,
  * because a real printer's alert table starts with that one (RFC 3805).
  */
-function alertsOf({ conditions, offer }: PrinterSubject): readonly Alert[] {
+function alertsOf({ conditions, offer, language }: PrinterSubject): readonly Alert[] {
   const alerts = conditions.flatMap(({ name, state, reasons }) =>
     reasons.map((reason) => ({
       code: reason.replace(/-(?:error|warning|report)$/, ""),
       severity: state === "stopped" ? ("critical" as const) : ("warning" as const),
-      sentence: `${name}: ${reasonSentence("en", reason) ?? reason}`,
+      sentence: `${name}: ${reasonSentence(language, reason) ?? reason}`,
     })),
   );
   return alerts.length > 0
     ? alerts
-    : [{ code: "powerUp", severity: "other", sentence: `${offer.queue.name} is in service.` }];
+    : [
+        {
+          code: "powerUp",
+          severity: "other",
+          sentence: say(language, "ipp.queue.in-service", { queue: offer.queue.name }),
+        },
+      ];
 }
 
 const alertAttributes: readonly PrinterAttribute[] = [
@@ -134,7 +142,7 @@ const alertAttributes: readonly PrinterAttribute[] = [
 ];
 
 const supplyAttributes: readonly PrinterAttribute[] = [
-  declarePerSupply("marker-names", ({ name }) => name || "Supply"),
+  declarePerSupply("marker-names", ({ name }) => name),
   declarePerSupply("marker-colors", formatMarkerColor),
   declareDescription("marker-types", (subject) =>
     setOf(
@@ -153,7 +161,7 @@ const supplyAttributes: readonly PrinterAttribute[] = [
     setOf(
       "printer-supply-description",
       tags.text,
-      suppliesOf(subject).map(({ name }) => name || "Supply"),
+      suppliesOf(subject).map(({ name }) => name),
     ),
   ),
   declareDescription("printer-supply-info-uri", ({ web }): Attribute | undefined =>

@@ -17,7 +17,13 @@ import type { Money } from "../../../domain/money/money.ts";
 import { maxSiteBoxes } from "../../../domain/people/organisational-unit.ts";
 import { badInput, isRefusal, notFound, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { dayMs } from "../../../domain/time-units.ts";
-import { featureLevelOf, listedSecretsFrom, hasLevel, invitedBoxesFrom } from "../../feature-levels.ts";
+import {
+  featureLevelOf,
+  listedSecretsFrom,
+  sharedUuidsFrom,
+  hasLevel,
+  invitedBoxesFrom,
+} from "../../feature-levels.ts";
 import { keys } from "../../keys.ts";
 import type { View } from "../../transaction-view.ts";
 import { endAlerts } from "../reports/alerts.ts";
@@ -118,8 +124,8 @@ export interface ClusterCommands {
   };
   /** Stops upgrades from waiting for a box. Refused if the box has reported within the last 30 days. */
   "pass-over-box": { input: { box: BoxId }; answer: Done };
-  /** Raises the feature level if every box supports it, and returns the new level. */
-  "raise-level": { input: object; answer: { level: number } };
+  /** Raises the feature level if every box supports it, and returns the new level. `firstBox` is the oldest member. */
+  "raise-level": { input: { firstBox?: BoxId }; answer: { level: number } };
 }
 
 export const clusterCommands: CommandTable<ClusterCommands> = {
@@ -445,13 +451,18 @@ function passOverBox(command: Command<"pass-over-box">, view: View): Done | Refu
 }
 
 /** The level is never lowered, because older code would not maintain the data that newer code wrote. */
-export function raiseLevel(command: CommandHeader, view: View): { level: number } {
+export function raiseLevel(command: CommandHeader & { firstBox?: BoxId }, view: View): { level: number } {
   const meta = view.get(keys.meta);
   const currentLevel = featureLevelOf(meta);
   const commonLevel = Math.min(...Object.keys(view.get(keys.levels) ?? {}).map(Number));
   if (!meta || !Number.isFinite(commonLevel) || commonLevel <= currentLevel) return { level: currentLevel };
-  const beginsWithdrawal = currentLevel < listedSecretsFrom && commonLevel >= listedSecretsFrom;
-  view.put(keys.meta, { ...meta, level: commonLevel, ...(beginsWithdrawal && { isWithdrawalDue: true }) });
+  const reaches = (level: number): boolean => currentLevel < level && commonLevel >= level;
+  view.put(keys.meta, {
+    ...meta,
+    level: commonLevel,
+    ...(reaches(listedSecretsFrom) && { isWithdrawalDue: true }),
+    ...(reaches(sharedUuidsFrom) && { sharedUuids: { box: command.firstBox ?? view.box, since: view.at } }),
+  });
   appendAuditRow(view, command, "level raised", `${commonLevel}`);
   return { level: commonLevel };
 }

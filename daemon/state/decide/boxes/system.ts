@@ -47,6 +47,7 @@ function initBox(command: Command<"init-box">, view: View): Done {
       level: ownFeatureLevel,
       incarnation: command.incarnation,
       currency: command.currency,
+      sharedUuids: { box: command.box },
     });
     view.put(keys.userCount, 0);
   } else if (meta.currency !== command.currency) {
@@ -59,7 +60,7 @@ function initBox(command: Command<"init-box">, view: View): Done {
   const former = own.replaces && view.get(keys.box(own.replaces));
   if (former?.awaited) {
     // This box has restored the backup that `former` made. Older feature levels cannot hand a post over.
-    raiseLevel(command, view);
+    raiseLevel({ ...command, firstBox: former.id }, view);
     putBox(view, { ...own, ...takePost(command, view, former) });
   }
   if (!before) view.put(keys.epoch(command.box), { epoch: 1 });

@@ -24,6 +24,8 @@ export interface ClusterQueries {
   /** Every box of the cluster, removed ones included. */
   boxes: { input: object; answer: readonly BoxRecord[] };
   box: { input: { id: BoxId }; answer: BoxRecord | undefined };
+  /** The box whose UUIDs `box` gives under a shared name: to its queues, or to the personal address of this hash. */
+  "shared-uuid-box": { input: { box: BoxId; hash?: string | undefined }; answer: BoxId };
   /** What is still set up for a box. */
   post: { input: { box: BoxId }; answer: readonly PostPart[] };
   /** Join tokens, including expired ones that have not been deleted yet. */
@@ -49,6 +51,16 @@ export const clusterQueries: QueryTable<ClusterQueries> = {
     answer: (state, query) => {
       const box = state.get(keys.box(query.id));
       return box && withOwnName(box);
+    },
+    scope: "unscoped",
+  },
+  "shared-uuid-box": {
+    answer: (state, { box, hash }) => {
+      const { box: shared = box, since = 0 } = state.get(keys.meta)?.sharedUuids ?? {};
+      const token = hash === undefined ? undefined : state.get(keys.token(hash));
+      // Android refuses a saved printer whose UUID changes, and a phone may have saved the one of this box.
+      const mayBeSaved = token && Math.max(token.createdAt, state.get(keys.box(box))?.joinedAt ?? 0) < since;
+      return mayBeSaved ? box : shared;
     },
     scope: "unscoped",
   },
