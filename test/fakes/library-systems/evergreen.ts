@@ -2,6 +2,7 @@
 //
 // Sources: evergreen-library-system/SIPServer (0483b04); OpenILS::SIP, its module Patron and the sample
 // configuration oils_sip in evergreen-library-system/Evergreen (921164c).
+// Compared with the real server and its real module Patron, over patrons in memory.
 // The location code and the institution of a request are ignored.
 // Not imitated: the idle timeout, and SIP2Mediator, the other server that Evergreen offers.
 import {

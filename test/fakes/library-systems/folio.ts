@@ -1,6 +1,7 @@
 // FOLIO's edge-sip2, for a tenant that has settings for itself and for one location code.
 //
 // Source: folio-org/edge-sip2 (71d7d8b): its main verticle, parser, repositories, templates and README.
+// Compared with the real parser and templates; the rest of the server was only read.
 // As delivered it checks no PIN and sends no CQ, takes no checksums, and speaks code page 850.
 // It never closes a connection. No field tells the expiry.
 // That source does not tell what becomes of an expired or a lost card, since other modules decide it.
@@ -33,9 +34,10 @@ function findParserError(message: string): string | undefined {
   if (message.startsWith("99")) return undefined;
   const date = message.slice(5, 23);
   if (message.startsWith("63") && !/^\d{8} {3}[ A-IK-Z]\d{6}$/.test(date))
-    return `Text '${date}' could not be parsed at index ${/^\d{8}/.test(date) ? 8 : 0}`;
+    return `Text '${date}' could not be parsed at index ${/^\d{8}\D/.test(date) ? 8 : 0}`;
   if (message.endsWith("|")) return undefined;
-  return `Field does not contain a valid delimiter: ${message.split("|").at(-1)?.slice(0, 2)}`;
+  const field = message.split("|").at(-1)?.slice(0, 2);
+  return `Field does not contain a valid delimiter: ${field === "AY" ? "UNKNOWN" : field}`;
 }
 
 function describePatron(message: string, isLoggedIn: boolean, checksPins: boolean): string {

@@ -2,6 +2,7 @@
 //
 // Sources: the modules SIPServer, Sip, MsgType, Checksum and Patron of C4::SIP, in openfifth/koha and
 // Koha-Community/Koha, and the sample configuration of Koha's Debian package.
+// Compared with the real server of Koha 3.17, over patrons in memory; where they differ, today's source holds.
 // The location code and the institution of a request are ignored. No field tells the expiry.
 // Not imitated: the idle timeouts, and the lock after a number of wrong PINs that a site may set.
 import {
@@ -35,7 +36,9 @@ const standings = {
 function describePatron(message: string): string {
   const { AA = "", AD } = readFields(message, fieldsStart.patron);
   const patron = findPatron(AA);
-  const head = (status: string) => `64${flags(status)}${message.slice(2, 5)}${answerDate}${noItems}`;
+  // A blank language is made up for a known patron only. For an unknown one the answer is shorter.
+  const language = message.slice(2, 5).trimEnd() || (patron ? "000" : "");
+  const head = (status: string) => `64${flags(status)}${language}${answerDate}${noItems}`;
   if (!patron)
     return head("YYYY") + writeFields({ AO: institution, AA, AE: "", BL: "N", AF: "Invalid cardnumber" });
   const { status, note } = standings[patron.standing];
