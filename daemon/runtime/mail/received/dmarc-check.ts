@@ -1,6 +1,7 @@
 // Verifies a mail's sender with DMARC: the sender's domain must have signed the mail (DKIM) or authorised the
 // sending server (SPF).
 import { Readable } from "node:stream";
+import { domainToASCII } from "node:url";
 import type { DKIMResult } from "mailauth";
 import type { Clock } from "../../clock.ts";
 import { inSlices } from "../../event-loop.ts";
@@ -41,6 +42,8 @@ const coversWholeMail = ({ status, signingHeaders }: DKIMResult, lines: readonly
   decidingFields.every((name) => fieldValues(lines, name).length <= 1) &&
   fieldValues(signingHeaders?.headers ?? [], "subject").length === fieldValues(lines, "subject").length;
 
+const domainOf = (address: string): string => domainToASCII(address.slice(address.lastIndexOf("@") + 1));
+
 interface ProofParts {
   readonly resolver: MailResolver;
   readonly clock: Pick<Clock, "after">;
@@ -77,6 +80,8 @@ export async function verifyMailSender(
     disableArc: true,
     disableBimi: true,
   }).finally(() => cancelTimeout());
+  // The library reads the From field anew, and its parser may be of another version than the one that found `from`.
+  if (dkim.headerFrom.some((author) => domainOf(author) !== domainOf(from))) return "named";
   const result = dmarc ? dmarc.status.result : "none";
   const isSigned = dkim.results.some(
     (signature) =>
