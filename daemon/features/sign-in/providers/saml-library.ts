@@ -9,7 +9,7 @@ export { SAML, ValidateInResponseTo } from "@node-saml/node-saml";
 const { getNameIdAsync, parseDomFromString, promiseWithNameId, xpath } = libraryXml;
 
 // The library has no option for this. A message cannot be decrypted beforehand, since its signature covers the
-// encrypted form.
+// encrypted form. saml-library.test.ts fails when the library changes.
 Object.assign(libraryXml, {
   decryptXml: async (xml, key) => decryptXml(xml, key),
   // In a request to sign out, the library would drop a key that stands beside the encrypted name.

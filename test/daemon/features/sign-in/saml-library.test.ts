@@ -1,0 +1,27 @@
+// Fails when the SAML library changes, since the box replaces functions that are not part of its interface.
+import assert from "node:assert/strict";
+import { hash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+
+/** The SHA-256 of the file that defines the replaced functions, and of the one that calls them. */
+const reviewed = {
+  "xml.js": "f00808a6eade36e90284e57f70328e43339620ab25489e82138144e652ed7490",
+  "saml.js": "6a4026cd35ad737151639a3238f5993e86a924bc4c27834a0f128fb257c0dca4",
+};
+const reviewedVersion = "5.2.0";
+
+const advice = `@node-saml/node-saml has changed, and daemon/features/sign-in/providers/saml-library.ts replaces its private
+decryptXml and getNameIdAsync. Re-read both in its lib/xml.js, and their callers in lib/saml.js: every decryption must
+still go through the exports of lib/xml.js, and our getNameIdAsync must check all that theirs does. Then run
+saml-encryption.test.ts, and enter the new version and hashes in saml-library.test.ts.`;
+
+const read = (path: string): Buffer =>
+  readFileSync(new URL(import.meta.resolve(`@node-saml/node-saml/${path}`)));
+
+test("node-saml is the one for which its private functions were replaced", () => {
+  const { version } = JSON.parse(String(read("package.json"))) as { version: string };
+  assert.equal(version, reviewedVersion, advice);
+  for (const [file, sha256] of Object.entries(reviewed))
+    assert.equal(hash("sha256", read(`lib/${file}`)), sha256, advice);
+});
