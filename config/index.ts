@@ -1,5 +1,5 @@
 // The interface of `config/`: the settings of a box.
-export { parseCertificates } from "./certificates.ts";
+export { parseCertificates, parseClientCertificate } from "./certificates.ts";
 export { generateSettingsDoc } from "./documentation.ts";
 export { type Environment, readEnvironment } from "./environment.ts";
 export type { ConfigProblem } from "./error-messages.ts";

@@ -1,5 +1,6 @@
 // The settings of the library system that checks patrons' barcodes and PINs by SIP2.
 import { z } from "zod";
+import { parseClientCertificate } from "./certificates.ts";
 import { booleanSetting, durationSetting, type SecretHolders, section } from "./entries.ts";
 import { parseListen } from "./values.ts";
 
@@ -40,8 +41,20 @@ const entries = {
   institution: fieldSetting("The library's code in that system (field AO).", "MAIN"),
   user: fieldSetting("The box's SIP2 account; empty: the system asks for none.", "quoin"),
   password: fieldSetting("The password of that account.", "correct horse", { secret: "voters" }),
+  location: fieldSetting("The location code of that account (field CP); empty: none.", "DESK"),
+  certificate: z
+    .string()
+    .max(20_000)
+    .refine((text) => text === "" || parseClientCertificate(text) !== undefined)
+    .default("")
+    .meta({
+      what: "The client certificate that the box shows at a sip2s:// address; empty: none.",
+      mustBe: "a certificate and its private key as PEM, without a passphrase",
+      example: '""',
+      secret: "voters",
+    }),
   stopLost: booleanSetting(true, "Whether a card that is reported lost stops printing."),
-  stopExpired: booleanSetting(false, "Whether a membership that has expired (field PA) stops printing."),
+  stopExpired: booleanSetting(false, "Whether a membership that has expired stops printing."),
   stopBarred: booleanSetting(false, "Whether a patron who may not borrow may not print either."),
   stopOverdue: booleanSetting(false, "Whether too many overdue items stop printing."),
   stopOwing: booleanSetting(false, "Whether too high fines or fees stop printing."),

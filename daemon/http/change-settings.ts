@@ -8,7 +8,7 @@ import type { SettingProblem, SettingState, SettingsChange } from "../settings/l
 import { credentialsMask, maskUrlCredentials } from "../runtime/log.ts";
 import { trustSetting } from "../settings/server-passwords.ts";
 import type { OutsideAct } from "../state/commands.ts";
-import { waitSecondsFrom } from "../state/feature-levels.ts";
+import { furtherSettingsFrom } from "../state/feature-levels.ts";
 import { type Language, say } from "../words/index.ts";
 import { type SettingText, settingProblem, settingText, settingValueText } from "../words/settings.ts";
 import { refuseFields, type FieldsRefusal } from "./error-responses.ts";
@@ -28,6 +28,7 @@ const settingsOfLevel4: readonly string[] = [
   "scans.strictOwners",
   "visits.keepHours",
 ];
+const settingsOfLevel5 = ["cluster.waitSeconds", "library.location", "library.certificate"];
 
 /** Changes settings. If that fails, returns a refusal with a localised message for each invalid field. */
 export async function changeSettings(
@@ -38,9 +39,9 @@ export async function changeSettings(
   const { settings, sharedSettings, accounting, clock, log } = core;
   const refuseSettings = (errors: FieldsRefusal["errors"]): Refusal =>
     refuseFields(errors, findSettingLabel(settings.list(), errors[0]?.field, language));
-  if (!sharedSettings.isOn && settingsOfLevel4.some((name) => typeof change.values[name] === "string"))
-    return refuse("upgrade-under-way");
-  if (change.values["cluster.waitSeconds"] && accounting.query({ name: "level" }) < waitSecondsFrom)
+  const isSet = (name: string): boolean => typeof change.values[name] === "string";
+  if (!sharedSettings.isOn && settingsOfLevel4.some(isSet)) return refuse("upgrade-under-way");
+  if (settingsOfLevel5.some(isSet) && accounting.query({ name: "level" }) < furtherSettingsFrom)
     return refuse("upgrade-under-way");
   const shared = isObserver(core) && !sharedSettings.isOn ? Object.keys(change.values).filter(isShared) : [];
   if (shared.length > 0)

@@ -58,7 +58,7 @@ export interface Operation {
   /** The route's own server URL, if it differs from that of the other routes. */
   readonly servers?: readonly { readonly url: string; readonly description: string }[];
   readonly parameters: readonly Parameter[];
-  readonly requestBody?: { readonly required: true; readonly content: Content };
+  readonly requestBody?: { readonly required: boolean; readonly content: Content };
   readonly responses: Readonly<Record<string, Response>>;
 }
 

@@ -129,7 +129,7 @@ function buildRequestBody({ body, document }: Route, components: Components): Pi
   if (!body) return {};
   return {
     requestBody: {
-      required: true,
+      required: !body.safeParse({}).success,
       content: { "application/json": { schema: toJsonSchema(body, "input", components) } },
     },
   };

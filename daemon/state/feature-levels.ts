@@ -19,8 +19,8 @@ export const sharedSettingsFrom = 4;
 /** Observers get only the secrets that are listed for them. An older voter would not find those of records. */
 export const listedSecretsFrom = 5;
 
-/** `cluster.waitSeconds` can be set. An older box would not start with that setting in its file. */
-export const waitSecondsFrom = 5;
+/** The settings of this level can be set. An older box would not start with one of them in its file. */
+export const furtherSettingsFrom = 5;
 
 /** Ledger rows carry a salt for hashing their personal data. */
 export const saltedRowsFrom = 2;

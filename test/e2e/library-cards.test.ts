@@ -1,6 +1,6 @@
 // Tests library cards at a whole box: the command, the terminal, and what the box reports of an outage.
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { sipAccount, startLibrarySystem } from "../../daemon/demo/library-system.ts";
@@ -23,6 +23,18 @@ test("a barcode that is typed or scanned signs in with its PIN, also while the l
     file,
   ];
   await box.quoin("library", "set", "--url", library.url, ...account);
+  const testLibrary = (body: { card?: { barcode: string; pin: string } }) =>
+    box.client.call("POST /api/v1/services/{name}/test", { params: { name: "library" }, body });
+  assert.match((await testLibrary({})).test?.sentence ?? "", /No patron's card was tried|Aucune carte/);
+  assert.equal((await testLibrary({ card: { barcode: typed.barcode, pin: "0000" } })).test?.passed, false);
+  const { read = [] } = await testLibrary({ card: { barcode: typed.barcode, pin: typed.pin } });
+  assert.match(read.map(({ text }) => text).join("|"), /^Zoé Lang\|Adult\|.*(no effect|sans effet)/);
+  const kept = [
+    await readFile(join(box.data, "test-of-library.json"), "utf8"),
+    await box.client.call("GET /api/v1/services", {}),
+    await box.client.call("GET /api/v1/log", {}),
+  ];
+  assert.doesNotMatch(JSON.stringify(kept), /Zoé|21234000012345/);
   const finishWithPin = async ({ pin, name }: typeof scanned): Promise<void> => {
     await waitForScreen(box, /library card's PIN/);
     await pressKeys(box, `${pin}#`);

@@ -294,7 +294,7 @@ export function fakeBox(clock: Clock = createSteppingClock()): FakeBox {
       http: "http://127.0.0.1:8080",
       ...fake.status,
     }),
-    library: { test: async () => undefined, lastProblem: () => undefined },
+    library: { test: async () => ({}), lastProblem: () => undefined },
     voterSignIn: signInAtVoters(undefined, () => false),
     signIn: {
       byLink: async () => refuse("slip-ended"),

@@ -61,8 +61,8 @@ export const handlers: Handlers<typeof routes, DiagnosisContext> = {
     holdsMoney: context.books.hasMoney() || context.accounting.query({ name: "holds-money" }),
   }),
 
-  "POST /api/v1/services/{name}/test": (context, { params, by, language }) =>
-    testService(context, params.name, by.name, language),
+  "POST /api/v1/services/{name}/test": (context, { params, body, by, language }) =>
+    testService(context, params.name, by.name, language, body.card),
 
   // The box's outgoing connections.
 

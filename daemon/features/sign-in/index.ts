@@ -20,7 +20,7 @@ export type { SignIn } from "./credential-check.ts";
 export type { PasswordDirectories, PasswordVerdict } from "./directory-passwords.ts";
 export { handlers } from "./handlers.ts";
 export { rememberSignedInBrowser } from "./known-browsers.ts";
-export type { LibraryProblem } from "./library/library-system.ts";
+export type { LibraryProblem, LibraryTrial, TrialCard } from "./library/library-system.ts";
 export { isSafeAddress } from "./providers/protocol.ts";
 export { describeAdvice } from "./providers/advice.ts";
 export { listProviderAddresses } from "./providers/provider-addresses.ts";

@@ -249,6 +249,11 @@ export const settings = {
     label: "SIP2 password",
     what: "It goes only to this address. Once saved, it isn't shown.",
   },
+  "library.location": { label: "Location code", what: "Only if your provider gave you one." },
+  "library.certificate": {
+    label: "Client certificate",
+    what: "Only if your provider requires one, as Alma does. PEM, with its key.",
+  },
   "library.stopLost": { label: "Refuse lost cards", what: "A finder can't print with it." },
   "library.stopExpired": {
     label: "Refuse expired cards",

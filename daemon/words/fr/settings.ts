@@ -346,6 +346,16 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     what: "Il n'est envoyé qu'à cette adresse. Enregistré, il n'est plus affiché.",
     mustBe: "255 caractères au plus sur une ligne, sans barre verticale",
   },
+  "library.location": {
+    label: "Code d'emplacement",
+    what: "Seulement si votre fournisseur vous en a donné un.",
+    mustBe: "255 caractères au plus sur une ligne, sans barre verticale",
+  },
+  "library.certificate": {
+    label: "Certificat client",
+    what: "Seulement si votre fournisseur l'exige, comme Alma. En PEM, avec sa clé.",
+    mustBe: "un certificat et sa clé privée en PEM, sans phrase secrète",
+  },
   "library.stopLost": {
     label: "Refuser les cartes perdues",
     what: "Qui en trouve une ne peut pas imprimer avec.",

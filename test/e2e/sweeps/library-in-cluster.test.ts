@@ -32,6 +32,11 @@ test("a new patron signs in at an observer, and goes on there while the library 
   assert.equal(await enter("2100", "0000"), "sign-in-failed");
   assert.equal(await enter("2100", "4711"), "done");
   assert.partialDeepStrictEqual(await observer.quoin("library", "test"), { test: { passed: true } });
+  const tried = await observer.client.call("POST /api/v1/services/{name}/test", {
+    params: { name: "library" },
+    body: { card: { barcode: "2100", pin: "4711" } },
+  });
+  assert.equal(tried.read?.[0]?.text, "Zoé Lang");
   await library.close();
   assert.equal(await enter("2100", "4711"), "done");
   assert.equal(await enter("2200", "4711"), "library-away");

@@ -24,6 +24,8 @@ import { ProblemNotice, StatusBadge } from "../../shared/states.tsx";
 import { useWords, useZone } from "../../shared/words.tsx";
 import { findSettingLink } from "../parts/setting-links.ts";
 import { settingGroupUrl, settingUrl, thisBoxUrl } from "../parts/urls.ts";
+import { AsideButton } from "../parts/drawer.tsx";
+import { LibraryTrial } from "../parts/library-trial.tsx";
 import { Facts } from "../parts/facts.tsx";
 import { SettingGroupLink } from "../parts/setting-link.tsx";
 import { TaskCard, TaskLink } from "../parts/task-card.tsx";
@@ -88,11 +90,20 @@ export function ServiceCard({
           {say("service.fix")}
         </LinkButton>
       )}
-      {canTest && name !== "print-room" && name !== "vouchers" && name !== "copiers" && (
-        <ActionButton action={trial} size="xs">
-          {say(`service.${name}.test`)}
-        </ActionButton>
+      {name === "library" && (
+        <AsideButton label={say("service.library.test")} size="xs">
+          <LibraryTrial />
+        </AsideButton>
       )}
+      {canTest &&
+        name !== "library" &&
+        name !== "print-room" &&
+        name !== "vouchers" &&
+        name !== "copiers" && (
+          <ActionButton action={trial} size="xs">
+            {say(`service.${name}.test`)}
+          </ActionButton>
+        )}
       {(name === "scans" || name === "updates") && <SettingGroupLink group={name} />}
       <TaskLink at={at} label={say(fix === at ? "service.fix" : "service.change")} />
     </TaskCard>

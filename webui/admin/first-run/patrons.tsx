@@ -1,21 +1,25 @@
-// Setup wizard step that connects a library system. Saving tests it, and a test that passes ends the step.
+// Setup wizard step that connects a library system. Saving tests it, with a card if one was typed.
 import { Button, Skeleton, Stack, Text } from "@mantine/core";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { useAction, useToast } from "../../shared/actions.ts";
 import { callApi } from "../../shared/api.ts";
-import { ErrorAlert, ProblemNotice } from "../../shared/states.tsx";
+import { useFields } from "../../shared/fields.ts";
+import { ProblemNotice } from "../../shared/states.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { CardFields, noCard, TrialResult, testLibrary } from "../parts/library-trial.tsx";
 import { settingsQuery } from "../parts/queries.ts";
 import { SettingsForm } from "../parts/settings-form.tsx";
 import { WizardStep } from "./step.tsx";
 import type { StepProps } from "./step-props.ts";
 
-const names = ["url", "institution", "user", "password"].map((name) => `library.${name}`);
+const names = ["url", "institution", "user", "password", "location", "certificate"].map(
+  (name) => `library.${name}`,
+);
 
-async function testIfSetUp() {
+async function testIfSetUp(card: typeof noCard) {
   if ((await callApi("GET /api/v1/unused-services")).names.includes("library")) return undefined;
-  return (await callApi("POST /api/v1/services/{name}/test", { params: { name: "library" } })).test;
+  return testLibrary(card);
 }
 
 export function PatronsStep({ isDone, next, back }: StepProps) {
@@ -24,9 +28,10 @@ export function PatronsStep({ isDone, next, back }: StepProps) {
   // A new key empties the form's edits, after they were saved or given up.
   const [round, setRound] = useState(0);
   const toast = useToast();
-  const trial = useAction(testIfSetUp, (test) => {
-    if (!test?.passed) return setRound(round + 1);
-    toast({ sentence: test.sentence });
+  const card = useFields(noCard);
+  const trial = useAction(testIfSetUp, (service) => {
+    if (!service?.test?.passed || service.read) return setRound(round + 1);
+    toast({ sentence: service.test.sentence });
     next();
   });
   return (
@@ -45,12 +50,14 @@ export function PatronsStep({ isDone, next, back }: StepProps) {
     >
       <Stack maw={560}>
         {view ? (
-          <SettingsForm key={round} view={view} names={names} close={() => trial.mutate()} />
+          <SettingsForm key={round} view={view} names={names} close={() => trial.mutate(card.values)}>
+            <CardFields card={card} />
+          </SettingsForm>
         ) : (
           <Skeleton h={320} />
         )}
         {trial.isPending && <Text role="status">{say("first-run.patrons.testing")}</Text>}
-        {trial.data?.passed === false && <ErrorAlert>{trial.data.sentence}</ErrorAlert>}
+        <TrialResult service={trial.data} />
         <ProblemNotice error={error ?? trial.error} />
       </Stack>
     </WizardStep>

@@ -100,7 +100,7 @@ export function Aside({
   );
 }
 
-interface AsideButtonProps extends Pick<ButtonProps, "variant" | "leftSection" | "mt"> {
+interface AsideButtonProps extends Pick<ButtonProps, "variant" | "leftSection" | "mt" | "size"> {
   readonly label: string;
   /** The drawer's title, if it differs from the label. */
   readonly title?: string;

@@ -6,6 +6,7 @@ import type { SettingView } from "../../../daemon/features/settings/routes/setti
 import { NativeSelectField, SwitchField } from "../../shared/choices.tsx";
 import { type Bound, TextField } from "../../shared/form.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { FileField } from "./file-inputs.tsx";
 import classes from "./setting-group.module.css";
 import { advancedUrl } from "./setting-groups.ts";
 import { settingSearchUrl } from "./urls.ts";
@@ -76,6 +77,15 @@ export function SettingInput({ setting, value, change, error, autoFocus = false 
       />
     );
   const kept = setting.source === "box" ? say("contracts.secret.kept") : "";
+  if (setting.name === "library.certificate")
+    return (
+      <FileField
+        {...common}
+        multiple
+        placeholder={kept}
+        onChange={async (files) => change((await Promise.all(files.map((file) => file.text()))).join("\n"))}
+      />
+    );
   const text = {
     ...typed,
     placeholder: secret ? kept : toFieldExample(example, language),

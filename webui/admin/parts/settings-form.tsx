@@ -1,7 +1,7 @@
 // Form for a few settings, which are saved together or not at all.
 import { Button, Group, Text } from "@mantine/core";
 import { useQueryClient } from "@tanstack/react-query";
-import { useRef } from "react";
+import { type ReactNode, useRef } from "react";
 import { useSearchParams } from "wouter";
 import type { SettingsView, SettingView } from "../../../daemon/features/settings/routes/settings.ts";
 import { useAction } from "../../shared/actions.ts";
@@ -22,6 +22,8 @@ interface Props {
   readonly names: readonly string[];
   /** Called after saving, and when the user cancels. */
   readonly close: () => void;
+  /** Further fields, which are not saved. */
+  readonly children?: ReactNode;
 }
 
 /** Typed texts by setting name. A setting that the user has not touched has no entry. */
@@ -33,7 +35,7 @@ type Edits = Readonly<Record<string, string>>;
  */
 const hostSettings = ["names", "network.domains"];
 
-export function SettingsForm({ view, box, names, close }: Props) {
+export function SettingsForm({ view, box, names, close, children }: Props) {
   const { say, language } = useWords();
   const show = (setting: SettingView, value = setting.value): string => toTypedText(setting, value, language);
   const { form, edits, save, error, isPending, leave } = useSettingsEdits({ view, box, names, close });
@@ -76,6 +78,7 @@ export function SettingsForm({ view, box, names, close }: Props) {
           )}
         </div>
       ))}
+      {children}
       {hostCheck.notice}
       {!shown.some(({ name }) => errors.has(name)) && <ProblemNotice error={error} />}
       <Group gap="xs">

@@ -22,12 +22,14 @@ export const serviceNames = [
 ] as const;
 export type ServiceName = (typeof serviceNames)[number];
 
+const facts = z.array(z.object({ label: z.string(), text: z.string() }));
+
 const serviceView = z
   .object({
     name: z.enum(serviceNames),
     /** `advice` means that the service works but deserves a look, and `needs` that someone must act. */
     state: z.enum(["ready", "advice", "needs", "off"]),
-    facts: z.array(z.object({ label: z.string(), text: z.string() })),
+    facts,
     /** The most urgent finding about the service. */
     finding: z.object({ code: z.string(), sentence: z.string() }).exactOptional(),
     /** What a service that is off still lacks, if somebody has begun to set it up. */
@@ -36,6 +38,8 @@ const serviceView = z
     canTest: z.boolean(),
     /** The result of the last test on this box. It is absent if the tested settings have changed since. */
     test: z.object({ at: time, passed: z.boolean(), sentence: z.string() }).exactOptional(),
+    /** What a test read about a library card. Only the answer to that test has it. */
+    read: facts.exactOptional(),
   })
   .meta({ id: "Service" });
 export type ServiceView = z.output<typeof serviceView>;
@@ -75,6 +79,10 @@ export const serviceRoutes = defineRoutes("settings", {
     ...access,
     permission: "settings.change",
     params: z.strictObject({ name: z.enum(serviceNames) }),
+    body: z.strictObject({
+      /** A patron to sign in at the library system. The box keeps neither the card nor what it reads. */
+      card: z.strictObject({ barcode: z.string().max(100), pin: z.string().max(255) }).exactOptional(),
+    }),
     answer: serviceView,
   },
 });

@@ -1,14 +1,48 @@
 // Describes and tests the library system.
-import { parseLibraryUrl } from "../../../../config/index.ts";
+import { type Config, parseLibraryUrl } from "../../../../config/index.ts";
+import { noonOf } from "../../../domain/calendar.ts";
 import { describeConnectionFailure } from "../../../words/connection-failure.ts";
+import { formatDay } from "../../../words/format.ts";
 import { type Language, say } from "../../../words/say.ts";
-import type { LibraryProblem } from "../../sign-in/index.ts";
-import { fail, pass, type ServiceEntry } from "./service-entry.ts";
+import type { LibraryProblem, LibraryTrial } from "../../sign-in/index.ts";
+import { fail, pass, type ServiceEntry, type ServiceFact, type TestOutcome } from "./service-entry.ts";
 
-export const describeLibraryProblem = (language: Language, problem: LibraryProblem): string =>
-  typeof problem === "string"
-    ? say(language, `patrons.problem.${problem}`)
+/** The TLS alerts of a server that misses the client's certificate, or refuses it. */
+const certificateAlert = /ALERT_(.*CERTIFICATE|UNKNOWN_CA|HANDSHAKE_FAILURE)/;
+
+export function describeLibraryProblem(language: Language, problem: LibraryProblem): string {
+  if (typeof problem === "string") return say(language, `patrons.problem.${problem}`);
+  return certificateAlert.test(problem.detail)
+    ? say(language, "patrons.problem.certificate")
     : describeConnectionFailure(language, problem);
+}
+
+function judgeTrial({ problem, card, hasChecksums }: LibraryTrial, settings: Config["library"]): TestOutcome {
+  if (problem) return fail((language) => describeLibraryProblem(language, problem));
+  if (!card) return pass((language) => say(language, "service.test.library"));
+  if (typeof card === "string") return fail((language) => say(language, `patrons.card.${card}`));
+  const isStopped = card.blocks.some((block) => settings[`stop${block}`]);
+  const listRead = (language: Language): ServiceFact[] => {
+    const unsent = say(language, "patrons.unsent");
+    const blocks = card.blocks.map((block) => say(language, `patrons.block.${block}`));
+    const expiry = card.expires && noonOf(card.expires.replace(/(....)(..)/, "$1-$2-"), "UTC");
+    return [
+      ["service.fact.patron", card.name || unsent],
+      ["service.fact.category", card.category || unsent],
+      [
+        "service.fact.expiry",
+        expiry ? formatDay(language, expiry, "UTC") : say(language, "patrons.no-expiry"),
+      ],
+      ["service.fact.blocks", blocks.join(", ") || say(language, "patrons.no-blocks")],
+      ["service.fact.checksums", say(language, hasChecksums ? "patrons.used" : "patrons.unused")],
+      ["service.fact.charset", card.charset?.toUpperCase() ?? say(language, "patrons.no-accents")],
+    ];
+  };
+  return {
+    ...pass((language) => say(language, `patrons.card.${isStopped ? "blocked" : "right"}`)),
+    listRead,
+  };
+}
 
 export const library: ServiceEntry = {
   findings: /^library-/,
@@ -21,18 +55,10 @@ export const library: ServiceEntry = {
       ["service.fact.source", config.library.institution],
     ];
   },
-  planTest: ({
-    config: {
-      library: { url, institution, user, password },
-    },
-    library: system,
-  }) => ({
-    setup: [url, institution, user, password],
-    async run() {
-      const problem = await system.test();
-      return problem
-        ? fail((language) => describeLibraryProblem(language, problem))
-        : pass((language) => say(language, "service.test.library"));
-    },
+  planTest: ({ config: { library: settings }, library: system }) => ({
+    setup: (["url", "institution", "user", "password", "location", "certificate"] as const).map(
+      (name) => settings[name],
+    ),
+    run: async (_login, card) => judgeTrial(await system.test(card), settings),
   }),
 };

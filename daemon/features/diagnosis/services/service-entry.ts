@@ -1,12 +1,15 @@
 // Defines the interface that each service implements, so that the console can show it as a card.
 import type { Key } from "../../../words/en.ts";
 import type { Language } from "../../../words/say.ts";
+import type { TrialCard } from "../../sign-in/index.ts";
 import type { DiagnosisContext } from "../service.ts";
 
 export interface TestOutcome {
   readonly passed: boolean;
   /** The box stores this sentence and keeps it when a person is erased, so it must not name anyone. */
   readonly describe: (language: Language) => string;
+  /** What the test read about a person. It is shown once, and never stored. */
+  readonly listRead?: (language: Language) => ServiceFact[];
 }
 
 export type ServiceFact = readonly [label: Extract<Key, `service.fact.${string}`>, text: string];
@@ -32,7 +35,7 @@ interface TestPlan {
   /** The test needs a secret that this box is not given. */
   readonly needsVoter?: boolean;
   /** `login` names the operator who asked for the test. */
-  readonly run: (login: string) => Promise<TestOutcome>;
+  readonly run: (login: string, card?: TrialCard) => Promise<TestOutcome>;
 }
 
 export const pass = (describe: TestOutcome["describe"]): TestOutcome => ({ passed: true, describe });

@@ -8,7 +8,8 @@ import { type ServiceName, type ServiceView, serviceNames } from "../routes/serv
 import type { FindingView } from "../routes/status.ts";
 import type { DiagnosisContext } from "../service.ts";
 import { entries, findCurrentTest, hashSetup } from "./service-table.ts";
-import { fail } from "./service-entry.ts";
+import { fail, type ServiceFact } from "./service-entry.ts";
+import type { TrialCard } from "../../sign-in/index.ts";
 import { classifyConnectionError } from "../../../domain/boxes/connection-failure.ts";
 import { describeConnectionFailure } from "../../../words/connection-failure.ts";
 import { toFullLanguage } from "../../../words/index.ts";
@@ -32,23 +33,39 @@ export async function testService(
   name: ServiceName,
   login: string,
   language: Language,
+  card?: TrialCard,
 ): Promise<ServiceView | Refusal> {
   const plan = entries[name].isOn(context) ? entries[name].planTest(context) : undefined;
   if (!plan) return badInput("name", "nothing-to-test");
   if (plan.needsVoter) return refuse("box-observes");
   const setup = hashSetup(context, plan.setup);
-  await context.testResults.record(name, async () => {
-    const { passed, describe } = await plan.run(login).catch((error: unknown) => {
-      const failure = classifyConnectionError(error);
-      if (failure) return fail((each) => describeConnectionFailure(each, failure));
-      context.log.warn("the test of a service broke off", { service: name, error: errorMessage(error) });
-      return fail((each) => say(each, "service.test.broke-off"));
-    });
-    return { at: context.clock.now(), passed, setup, sentences: { fr: describe("fr"), en: describe("en") } };
-  });
+  let read: ServiceFact[] | undefined;
+  await context.testResults.record(
+    name,
+    async () => {
+      const { passed, describe, listRead } = await plan.run(login, card).catch((error: unknown) => {
+        const failure = classifyConnectionError(error);
+        if (failure) return fail((each) => describeConnectionFailure(each, failure));
+        context.log.warn("the test of a service broke off", { service: name, error: errorMessage(error) });
+        return fail((each) => say(each, "service.test.broke-off"));
+      });
+      read = listRead?.(language);
+      return {
+        at: context.clock.now(),
+        passed,
+        setup,
+        sentences: { fr: describe("fr"), en: describe("en") },
+      };
+    },
+    card !== undefined,
+  );
   const findings = await listHeadlineFindings(context, language, "fresh");
-  return buildServiceView(context, name, findings, language);
+  const view = await buildServiceView(context, name, findings, language);
+  return read ? { ...view, read: toLabelled(read, language) } : view;
 }
+
+const toLabelled = (facts: readonly ServiceFact[], language: Language): ServiceView["facts"] =>
+  facts.map(([label, text]) => ({ label: say(language, label), text }));
 
 async function buildServiceView(
   context: DiagnosisContext,
@@ -69,7 +86,7 @@ async function buildServiceView(
   return {
     name,
     state: test?.passed === false ? "needs" : (finding?.level ?? "ready"),
-    facts: facts.map(([label, text]) => ({ label: say(language, label), text })),
+    facts: toLabelled(facts, language),
     canTest: plan !== undefined,
     ...defined({
       finding: finding && {

@@ -18,8 +18,11 @@ export type TestResult = z.output<typeof testResult>;
 
 export interface TestResults {
   find(name: ServiceName): Promise<TestResult | undefined>;
-  /** Runs a test and stores its result. A caller who asks while the same test runs waits for that one. */
-  record(name: ServiceName, test: () => Promise<TestResult>): Promise<void>;
+  /**
+   * Runs a test and stores its result. A caller who asks while the same test runs waits for that one. A test that
+   * `hasInput` of its own runs after it.
+   */
+  record(name: ServiceName, test: () => Promise<TestResult>, hasInput?: boolean): Promise<void>;
 }
 
 export function openTestResults(data: string): TestResults {
@@ -31,7 +34,8 @@ export function openTestResults(data: string): TestResults {
       readFile(fileOf(name), "utf8")
         .then((text) => testResult.parse(JSON.parse(text)))
         .catch(() => undefined),
-    record(name, test) {
+    async record(name, test, hasInput) {
+      while (hasInput && running.has(name)) await running.get(name);
       const run =
         running.get(name) ??
         test()

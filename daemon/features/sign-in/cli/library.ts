@@ -1,5 +1,6 @@
 // The `library` command, which sets up and tests the library system.
 import { command, noun, text, textFile, usageError } from "../../../cli/declare.ts";
+import { promptLine } from "../../../cli/input.ts";
 
 const blocks = new Map([
   ["lost", "stopLost"],
@@ -33,16 +34,20 @@ export const libraryCommand = noun("library", [
       institution: text("cli.option.library-institution"),
       user: text("cli.option.library-user"),
       "password-file": textFile("cli.option.password-file"),
+      location: text("cli.option.library-location"),
+      "certificate-file": textFile("cli.option.library-certificate"),
       blocks: text("cli.option.library-blocks").parse(parseBlocks),
       grace: text("cli.option.library-grace"),
     },
     route: "PATCH /api/v1/settings",
-    input: ({ url, institution, user, passwordFile, blocks: stops, grace }) =>
+    input: ({ url, institution, user, passwordFile, location, certificateFile, blocks: stops, grace }) =>
       toChange({
         url,
         institution,
         user,
         password: passwordFile?.replace(/[\r\n]+$/, ""),
+        location,
+        certificate: certificateFile,
         graceHours: grace,
         ...stops,
       }),
@@ -60,14 +65,28 @@ export const libraryCommand = noun("library", [
       ),
   }),
   command("test", {
-    async run({ client }) {
-      const value = await client.call("POST /api/v1/services/{name}/test", { params: { name: "library" } });
-      return { value, lines: value.test?.sentence, code: value.test?.passed ? 0 : 1 };
+    options: { card: text("cli.option.library-card") },
+    async run(context, { card: barcode }) {
+      const body = barcode
+        ? { card: { barcode, pin: await promptLine(context, context.say("cli.library.pin")) } }
+        : {};
+      const params = { name: "library" } as const;
+      const value = await context.client.call("POST /api/v1/services/{name}/test", { params, body });
+      const read = value.read?.map((fact) => context.say("cli.library.read", fact)) ?? [];
+      return { value, lines: [value.test?.sentence ?? "", ...read], code: value.test?.passed ? 0 : 1 };
     },
   }),
   command("remove", {
     route: "PATCH /api/v1/settings",
-    input: () => toChange({ url: null, institution: null, user: null, password: null }),
+    input: () =>
+      toChange({
+        url: null,
+        institution: null,
+        user: null,
+        password: null,
+        location: null,
+        certificate: null,
+      }),
     done: "cli.library.removed",
   }),
 ]);

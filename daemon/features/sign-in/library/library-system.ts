@@ -9,6 +9,7 @@ import {
   holdsFacts,
   isBarcode,
   isSamePatron,
+  joinDigitGroups,
   type PatronFacts,
   patronOf,
 } from "../../../domain/people/patron.ts";
@@ -17,14 +18,9 @@ import { isRefusal, type Refusal, refuse } from "../../../domain/refusal.ts";
 import { Fault } from "../../../runtime/faults.ts";
 import type { Secrets } from "../../../runtime/secrets.ts";
 import type { CloudAccountParts } from "../providers/cloud-accounts.ts";
-import { type ConnectionParts, type SendRequest, talkToLibrary } from "./sip-connection.ts";
-import {
-  LibraryError,
-  type PatronAnswer,
-  parsePatronAnswer,
-  patronRequest,
-  statusRequest,
-} from "./sip-messages.ts";
+import { type Charset, listOtherCharsets } from "./sip-charsets.ts";
+import { type ConnectionParts, type Conversation, isMisunderstood, talkToLibrary } from "./sip-connection.ts";
+import { LibraryError, type PatronAnswer, parsePatronAnswer, patronRequest } from "./sip-messages.ts";
 
 export interface PatronQuestion {
   readonly barcode: string;
@@ -38,10 +34,22 @@ export interface PatronQuestion {
 export type PatronVerdict = User | Refusal | "wrong" | "unknown" | "away";
 export type LibraryProblem = ConnectionFailure | LibraryError["problem"] | "cut-off";
 
+export interface TrialCard {
+  readonly barcode: string;
+  readonly pin: string;
+}
+
+/** Without a problem and a card, the system accepts the box and no patron was tried. */
+export interface LibraryTrial {
+  readonly problem?: LibraryProblem | undefined;
+  readonly card?: PatronAnswer | "wrong" | "unknown" | "any-pin";
+  readonly hasChecksums?: boolean;
+}
+
 export interface Library {
   check(question: PatronQuestion): Promise<PatronVerdict>;
-  /** Signs the box in and asks for the system's status. */
-  test(): Promise<LibraryProblem | undefined>;
+  /** Signs the box in, and then the card's holder, who gets no account by that. */
+  test(card?: TrialCard): Promise<LibraryTrial>;
   /** Says why this box's last conversation with the system failed, if it did. */
   lastProblem(): LibraryProblem | undefined;
 }
@@ -61,11 +69,16 @@ export const librarySilenceMs = 30_000;
 const maxNameLength = 200;
 const maxGroupLength = 64;
 
+const canSend = ({ barcode, pin }: PatronQuestion): boolean =>
+  isBarcode(barcode) && (pin === undefined || (pin.trim() !== "" && sipFieldPattern.test(pin)));
+
 export class LibrarySystem implements Library {
   readonly #parts: LibraryParts;
   #failure:
     | { readonly problem: LibraryProblem; readonly settings: string; readonly skipUntil: number }
     | undefined;
+  /** How the next conversation begins. */
+  #hasChecksums = true;
 
   constructor(parts: LibraryParts) {
     this.#parts = parts;
@@ -77,40 +90,51 @@ export class LibrarySystem implements Library {
       : undefined;
   }
 
-  async test(): Promise<LibraryProblem | undefined> {
-    await this.#talk(async (send) => {
-      const status = await send(statusRequest);
-      if (!status.startsWith("98Y")) throw new LibraryError(status.startsWith("98N") ? "offline" : "garbled");
+  async test(typed?: TrialCard): Promise<LibraryTrial> {
+    const card = typed && { ...typed, barcode: joinDigitGroups(typed.barcode) };
+    if (card && !canSend(card)) return { card: "wrong" };
+    const trial = await this.#talk(async ({ send, status, hasChecksums }) => {
+      if (card) return { card: await this.#ask(send, card), hasChecksums };
+      if (status.startsWith("98N")) throw new LibraryError("offline");
+      // FOLIO has no status for an account without a location code, and knows its patrons all the same.
+      if (!status.startsWith("98") && this.#parts.config.library.user === "") throw new LibraryError("garbled");
+      return {};
     });
-    return this.lastProblem();
+    return trial === "away" ? { problem: this.lastProblem() } : trial;
   }
 
   async check(question: PatronQuestion): Promise<PatronVerdict> {
     const { accounting, clock } = this.#parts;
-    const { barcode, pin } = question;
-    const user = accounting.query({ name: "user-by-login", login: barcode });
-    const isAskable = pin === undefined ? patronOf(user) : pin.trim() !== "" && sipFieldPattern.test(pin);
-    if (!isBarcode(barcode) || !isAskable) return "wrong";
+    const user = accounting.query({ name: "user-by-login", login: question.barcode });
+    if (!canSend(question) || (question.pin === undefined && !patronOf(user))) return "wrong";
     if (this.lastProblem() && clock.monotonic() < (this.#failure?.skipUntil ?? 0)) return "away";
-    const answer = await this.#talk((send) => this.#ask(send, question, user));
-    return typeof answer === "string" || isRefusal(answer)
-      ? answer
-      : this.#admit(user, this.#toFacts(answer));
+    const answer = await this.#talk(({ send }) => this.#ask(send, question, user));
+    if (answer === "any-pin") return refuse("patron-without-pin");
+    if (typeof answer === "string") return answer;
+    // Sierra and Polaris set flags for a missing PIN as for a block. The last known standing then holds.
+    const isUnclear = answer.isPinRight === false && answer.blocks.includes("Barred");
+    return isUnclear && !answer.blocks.includes("Expired") ? "away" : this.#admit(user, this.#toFacts(answer));
   }
 
-  async #talk<T>(talk: (send: SendRequest) => Promise<T>): Promise<T | "away"> {
+  async #talk<T>(talk: (conversation: Conversation) => Promise<T>): Promise<T | "away"> {
     const { config, clock, log } = this.#parts;
     const server = parseLibraryUrl(config.library.url);
     if (!server) return "away";
     const settings = JSON.stringify(config.library);
+    const access = { ...config.library, ...server, hasChecksums: this.#hasChecksums };
     try {
-      const outcome = await talkToLibrary(this.#parts, { ...config.library, ...server }, talk);
-      this.#failure = undefined;
-      return outcome;
+      return await talkToLibrary(this.#parts, access, async (conversation) => {
+        const outcome = await talk(conversation);
+        this.#failure = undefined;
+        this.#hasChecksums = conversation.hasChecksums;
+        return outcome;
+      });
     } catch (error) {
       if (!(error instanceof ConnectionError || error instanceof LibraryError)) throw error;
       const problem = error instanceof LibraryError ? error.problem : error.failure;
       const isSilent = typeof problem !== "string" && problem.problem === "silent";
+      // A system may also ignore a request that it cannot read.
+      this.#hasChecksums = !(isSilent && access.hasChecksums);
       this.#failure = { problem, settings, skipUntil: isSilent ? clock.monotonic() + librarySilenceMs : 0 };
       log.warn("the library system could not be asked", { problem: error.message });
       return "away";
@@ -118,17 +142,26 @@ export class LibrarySystem implements Library {
   }
 
   async #ask(
-    send: SendRequest,
+    send: Conversation["send"],
     { barcode, pin, isRemembered }: PatronQuestion,
-    user: User | undefined,
-  ): Promise<PatronAnswer | Refusal | "wrong" | "unknown"> {
+    user?: User,
+  ): Promise<PatronAnswer | "wrong" | "unknown" | "any-pin"> {
     const { config, random } = this.#parts;
-    const askWith = async (secret: string | undefined): Promise<PatronAnswer> =>
-      parsePatronAnswer(
-        await send(patronRequest(this.#today(), config.library.institution, barcode, secret)),
-      );
-    const answer = await askWith(pin);
-    if (!answer.isKnown) return "unknown";
+    const today = this.#today();
+    const askWith = async (secret: string | undefined, charset?: Charset): Promise<PatronAnswer> => {
+      const request = patronRequest(today, config.library.institution, barcode, secret);
+      return parsePatronAnswer(await send(request, charset), today, user?.name);
+    };
+    let answer = await askWith(pin);
+    for (const charset of listOtherCharsets(pin ?? "", answer.charset)) {
+      if (answer.isPinRight) break;
+      answer = await askWith(pin, charset).catch((error: unknown) => {
+        if (isMisunderstood(error)) return answer;
+        throw error;
+      });
+    }
+    // Some systems call a patron unknown whose PIN is wrong.
+    if (!answer.isKnown) return pin !== undefined && answer.isPinRight === false ? "wrong" : "unknown";
     if (answer.barcode.toLowerCase() !== barcode.toLowerCase()) {
       // Koha also finds patrons by their user name, and answers with the barcode. That is no fault of the system.
       if (!user && /\D/.test(barcode)) return "unknown";
@@ -140,7 +173,7 @@ export class LibrarySystem implements Library {
     if (isRemembered) return answer;
     // Some systems call any PIN right. Others count wrong tries, so this is tried only once for each PIN.
     const madeUp = await askWith(Array.from(random.bytes(10), (byte) => byte % 10).join(""));
-    return madeUp.isPinRight ? refuse("patron-without-pin") : answer;
+    return madeUp.isPinRight ? "any-pin" : answer;
   }
 
   #toFacts(answer: PatronAnswer): PatronFacts {
@@ -149,12 +182,7 @@ export class LibrarySystem implements Library {
       secrets,
       deriveUserId,
     } = this.#parts;
-    const isBlocked =
-      (library.stopLost && answer.isLost) ||
-      (library.stopBarred && answer.isBarred) ||
-      (library.stopOverdue && answer.isOverdue) ||
-      (library.stopOwing && answer.isOwing) ||
-      (library.stopExpired && answer.expires !== undefined && answer.expires < this.#today());
+    const isBlocked = answer.blocks.some((block) => library[`stop${block}`]);
     const issuer = secrets.mac(`library ${parseLibraryUrl(library.url)?.host} ${library.institution}`);
     const subject = deriveUserId(issuer as SourceName, secrets.mac(`patron ${answer.number}`));
     // Lists and commands separate groups by these signs.

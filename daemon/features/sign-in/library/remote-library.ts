@@ -4,7 +4,7 @@ import { z } from "zod";
 import type { Core } from "../../../core.ts";
 import { isRefusal } from "../../../domain/refusal.ts";
 import { waitAtMost } from "../../../runtime/clock.ts";
-import type { Library, LibraryProblem, PatronVerdict } from "./library-system.ts";
+import type { Library, LibraryTrial, PatronVerdict } from "./library-system.ts";
 import { libraryTimeoutMs } from "./sip-connection.ts";
 
 const checkPath = "library-patron";
@@ -13,6 +13,7 @@ const timeoutMs = libraryTimeoutMs + 1_500;
 /** How long an observer waits for a changed account to arrive in its copy of the state, and how often it looks. */
 const arrival = { withinMs: 2_000, everyMs: 25 };
 
+const trial = z.object({ card: z.object({ barcode: z.string(), pin: z.string() }) });
 const question = z.object({
   barcode: z.string(),
   pin: z.string().exactOptional(),
@@ -25,7 +26,9 @@ export function serveLibrary(peers: CallServer, library: Library): void {
     const asked = question.safeParse(await readJson(body)).data;
     return { body: { verdict: asked ? await library.check(asked) : "wrong" } };
   });
-  peers.serve(testPath, async () => ({ body: { problem: await library.test() } }));
+  peers.serve(testPath, async ({ body }) => ({
+    body: await library.test(trial.safeParse(await readJson(body)).data?.card),
+  }));
 }
 
 export function libraryAtVoters(
@@ -49,10 +52,8 @@ export function libraryAtVoters(
       }
       return accounting.query({ name: "user", id: verdict.id }) ?? "away";
     },
-    async test() {
-      const answer = await call<{ problem?: LibraryProblem }>(testPath, {});
-      return answer ? answer.problem : "cut-off";
-    },
+    // An older voter ignores the card, and its answer has none.
+    test: async (card) => (await call<LibraryTrial>(testPath, { card })) ?? { problem: "cut-off" },
     // The voter that asked reports the problem.
     lastProblem: () => undefined,
   };

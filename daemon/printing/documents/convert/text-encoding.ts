@@ -1,6 +1,7 @@
 // Decodes text files of unknown encoding, using the byte order mark, byte patterns, or which decoding gives
 // plausible language.
 import { isUtf8 } from "node:buffer";
+import { decodeAs } from "../../../runtime/text.ts";
 
 const western = "windows-1252";
 
@@ -163,19 +164,4 @@ function sampleNonAsciiLines(bytes: Uint8Array): Uint8Array {
     at = end;
   }
   return Buffer.concat(lines);
-}
-
-/** Upper halves of the encodings of DOS, which TextDecoder lacks. */
-const dosUpperHalves: Readonly<Record<string, string>> = {
-  cp850:
-    "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐└┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u00ad±‗¾¶§÷¸°¨·¹³²■\u00a0",
-  cp852:
-    "ÇüéâäůćçłëŐőîŹÄĆÉĹĺôöĽľŚśÖÜŤťŁ×čáíóúĄąŽžĘę¬źČş«»░▒▓│┤ÁÂĚŞ╣║╗╝Żż┐└┴┬├─┼Ăă╚╔╩╦╠═╬¤đĐĎËďŇÍÎě┘┌█▄ŢŮ▀ÓßÔŃńňŠšŔÚŕŰýÝţ´\u00ad˝˛ˇ˘§÷¸°¨˙űŘř■\u00a0",
-};
-
-function decodeAs(encoding: string, bytes: Uint8Array): string {
-  const upper = dosUpperHalves[encoding];
-  if (upper === undefined) return new TextDecoder(encoding).decode(bytes);
-  const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString("latin1");
-  return text.replaceAll(/[\x80-\xff]/g, (character) => upper.charAt(character.charCodeAt(0) - 0x80));
 }

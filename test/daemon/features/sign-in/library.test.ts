@@ -1,91 +1,24 @@
 // Tests how patrons sign in, with the real decisions and a library system on a socket.
 import assert from "node:assert/strict";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
-import { type Config, defaultConfig } from "../../../../config/index.ts";
-import type { Accounting } from "../../../../daemon/accounting.ts";
+import { type FakeLibrary, type FakePatron, sipAccount, startLibrarySystem } from "../../../../daemon/demo/library-system.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
-import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
-import { deriveUserId } from "../../../../daemon/features/directories/sources/person-id.ts";
-import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
-import { DirectoryPasswords } from "../../../../daemon/features/sign-in/directory-passwords.ts";
-import {
-  LibrarySystem,
-  librarySilenceMs,
-} from "../../../../daemon/features/sign-in/library/library-system.ts";
-import { createPatronPins } from "../../../../daemon/features/sign-in/library/patron-pins.ts";
+import { librarySilenceMs } from "../../../../daemon/features/sign-in/library/library-system.ts";
 import { libraryTimeoutMs } from "../../../../daemon/features/sign-in/library/sip-connection.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
 import { setSiteAuthorities } from "../../../../daemon/runtime/outgoing/site-authorities.ts";
-import { systemRandom } from "../../../../daemon/runtime/random.ts";
-import { tokenHash } from "../../../../daemon/runtime/secrets.ts";
 import { priceRelease } from "../../../../daemon/state/decide/jobs/payer-and-print-checks.ts";
 import { keys } from "../../../../daemon/state/keys.ts";
-import { People } from "../../../../daemon/state/people.ts";
-import { answerQuery } from "../../../../daemon/state/queries.ts";
-import type { StateReader } from "../../../../daemon/state/reader.ts";
-import { ManualClock } from "../../../fakes/clock.ts";
-import { partial } from "../../../fakes/partial.ts";
 import { createSelfSigned } from "../../../fakes/clouds/self-signed.ts";
-import {
-  type FakeLibrary,
-  type FakePatron,
-  sipAccount,
-  startLibrarySystem,
-} from "../../../../daemon/demo/library-system.ts";
-import { amelie, buildDocumentFacts, createSchool, hall, jobOf, operator } from "../../state/school.ts";
-import { box, type World } from "../../state/world.ts";
-
-const barcode = "21234000012345";
-const secrets = {
-  hashSecret: async (text: string) => tokenHash(text),
-  verifySecret: async (text: string, hash: string | undefined) => hash === tokenHash(text),
-  tokenHash,
-  mac: tokenHash,
-  cardIndexes: (number: string) => [number],
-  codeIndexes: () => [],
-  bucket: () => "00",
-};
-const nameOf = (outcome: User | Refusal): string => (isRefusal(outcome) ? outcome.refused : outcome.name);
-
-const readerOf = ({ reader }: World): StateReader =>
-  partial<StateReader>({ ...reader, domains: "any", people: new People(reader).index });
+import { amelie, buildDocumentFacts, hall, jobOf, operator } from "../../state/school.ts";
+import { barcode, nameOf, startSignIn } from "./library-sign-in.ts";
 
 async function setUp(t: TestContext, dialect: FakeLibrary["dialect"] = "sipserver") {
   const zoe: FakePatron = { barcode, name: "Zoé Lang", pin: "4711", category: "Adult", internalId: "77" };
   const server = await startLibrarySystem({ dialect, patrons: [zoe] });
-  const data = await mkdtemp(join(tmpdir(), "quoin-library-"));
-  const world = createSchool();
-  const clock = new ManualClock(world.now);
-  const accounting: Pick<Accounting, "query" | "execute"> = {
-    query: (query) => answerQuery(query, readerOf(world)),
-    execute: async (command) => world.execute(command),
-  };
-  const config: { library: Config["library"] } = {
-    library: { ...defaultConfig.library, ...sipAccount, url: server.url },
-  };
-  const guard = new Guard();
-  const parts = { accounting, secrets, clock, config, guard, data, box, deriveUserId, random: systemRandom };
-  const passwords = await DirectoryPasswords.open({ ...parts, directories: { check: async () => "none" } });
-  t.after(async () => {
-    await Promise.all([server.close(), passwords.written]);
-    await rm(data, { recursive: true });
-  });
-  const log = createLog({ level: "error" });
-  const library = new LibrarySystem({ ...parts, log, zone: "UTC", newId: () => `u-${world.revision}` });
-  const patrons = createPatronPins(config, library, passwords);
-  const signIn = createSignIn({ ...parts, patrons, recordSecurityEvent: () => undefined });
-  return {
-    ...{ zoe, server, world, clock, library, signIn, guard },
-    set: (change: Partial<Config["library"]>) => Object.assign(config.library, change),
-    enter: async (login = barcode, pin = "4711") =>
-      nameOf(await signIn.byPassword(login, pin, { at: "sign-in-page", address: "192.0.2.1" })),
-    account: (login = barcode) =>
-      accounting.query({ name: "user-by-login", login }) ?? assert.fail("no account"),
-  };
+  t.after(() => server.close());
+  return { zoe, server, ...(await startSignIn(t, { ...sipAccount, url: server.url })) };
 }
 
 for (const dialect of ["sipserver", "koha"] as const)
@@ -102,7 +35,7 @@ for (const dialect of ["sipserver", "koha"] as const)
     );
     const [revision, requests] = [world.revision, server.requests.length];
     await enter();
-    assert.deepEqual([world.revision, server.requests.length], [revision, requests + 2]);
+    assert.deepEqual([world.revision, server.requests.length], [revision, requests + 3]);
     world.must({
       name: "change-user",
       by: operator,
@@ -152,12 +85,42 @@ test("a wrong answer signs nobody in, and is named", async (t) => {
     assert.deepEqual([await enter(), library.lastProblem()], ["library-away", problem]);
   }
   server.rewrite = undefined;
-  server.send = (socket, bytes) => socket.write(String(bytes).replace("Lang", "Long"));
-  assert.deepEqual([await enter(), library.lastProblem()], ["library-away", "garbled"]);
   server.send = (socket, bytes) => socket.end(bytes.subarray(0, -12));
   assert.equal(await enter(), "library-away");
   server.send = (socket, bytes) => socket.write(String(bytes).replace(/AY.AZ..../, ""));
   assert.deepEqual([await enter(), library.lastProblem()], ["Zoé Lang", undefined]);
+});
+
+test("a right checksum, a sequence number and the field BL are not demanded", async (t) => {
+  const { enter, server } = await setUp(t);
+  server.send = (socket, bytes) => socket.write(String(bytes).replace(/AY.AZ..../, "AY0AZ0000"));
+  server.rewrite = (answer) => answer.replace("BLY|", "");
+  assert.deepEqual([await enter(barcode, "0000"), await enter()], ["sign-in-failed", "Zoé Lang"]);
+});
+
+test("a request is sent again when the system asks for that", async (t) => {
+  const { enter, server } = await setUp(t);
+  server.send = (socket) => {
+    server.send = undefined;
+    socket.write("96AZFEF6\r");
+  };
+  assert.equal(await enter(), "Zoé Lang");
+  assert.deepEqual(server.requests.map((line) => line.slice(0, 2)), ["93", "99", "63", "63", "63"]);
+  assert.equal(server.requests[2], server.requests[3]);
+});
+
+test("a system that ends its lines with LF is understood", async (t) => {
+  const { enter, server, set } = await setUp(t);
+  const relay = createServer((client) => {
+    const upstream = connect(Number(new URL(server.url).port), "127.0.0.1");
+    client.on("error", () => client.destroy()).pipe(upstream);
+    upstream.on("error", () => client.destroy());
+    upstream.on("data", (bytes) => client.write(String(bytes).replaceAll("\r", "\n")));
+  });
+  await once(relay.listen(0, "127.0.0.1"), "listening");
+  t.after(() => relay.close());
+  set({ url: `sip2://127.0.0.1:${(relay.address() as AddressInfo).port}` });
+  assert.deepEqual([await enter(barcode, "0000"), await enter()], ["sign-in-failed", "Zoé Lang"]);
 });
 
 test("a name in Latin-1 is read, and Koha's user name is no barcode", async (t) => {
@@ -270,25 +233,25 @@ for (const dialect of ["sipserver", "koha"] as const)
 
 test("the test names a wrong account, a port of the box and a certificate that is not trusted", async (t) => {
   const { library, set, enter, guard, server } = await setUp(t);
-  assert.equal(await library.test(), undefined);
+  assert.deepEqual(await library.test(), {});
   set({ password: "other" });
-  assert.equal(await library.test(), "account");
+  assert.deepEqual(await library.test(), { problem: "account" });
   guard.addOwnPorts([Number(new URL(server.url).port)]);
-  assert.partialDeepStrictEqual(await library.test(), { problem: "address-blocked" });
+  assert.partialDeepStrictEqual((await library.test()).problem, { problem: "address-blocked" });
   const identity = createSelfSigned("ec", ["localhost"]);
   const secure = await startLibrarySystem(server, identity);
   t.after(() => secure.close());
   set({ ...sipAccount, url: secure.url });
-  assert.partialDeepStrictEqual(await library.test(), { problem: "authority-unknown" });
+  assert.partialDeepStrictEqual((await library.test()).problem, { problem: "authority-unknown" });
   setSiteAuthorities([identity.cert]);
   t.after(() => setSiteAuthorities([]));
   set({ url: secure.url.replace("localhost", "127.0.0.1") });
-  assert.partialDeepStrictEqual(await library.test(), { problem: "certificate-name" });
+  assert.partialDeepStrictEqual((await library.test()).problem, { problem: "certificate-name" });
   assert.deepEqual(secure.requests, []);
   set({ url: secure.url });
   assert.equal(await enter(), "Zoé Lang");
   await secure.close();
-  assert.partialDeepStrictEqual(await library.test(), { problem: "refused" });
+  assert.partialDeepStrictEqual((await library.test()).problem, { problem: "refused" });
 });
 
 test("without a number, a longer name is the same patron, and a shared first name is not", async (t) => {
