@@ -36,7 +36,7 @@ test("no user-facing text is empty, untrimmed, has a word in all capitals or has
     assert.doesNotMatch(text.replace(/\{\w+\}/g, ""), /[{}]/);
     assert.doesNotMatch(
       text,
-      /\b(?!(?:JPEG|XLSX|ACME|HMAC|HTTP|JSON|CUPS|SNMP|LDAP|SAML|SCIM|SMTP|IMAP|SIECLE|SIREN|VLAN|YAML)\b)[A-ZÉÈÀ]{4,}\b/,
+      /\b(?!(?:JPEG|XLSX|ACME|HMAC|HTTP|JSON|CUPS|SNMP|LDAP|SAML|SCIM|SMTP|IMAP|SIECLE|FOLIO|SIREN|VLAN|YAML)\b)[A-ZÉÈÀ]{4,}\b/,
       `all capitals: ${text}`,
     );
   }

@@ -97,7 +97,8 @@ export class LibrarySystem implements Library {
       if (card) return { card: await this.#ask(send, card), hasChecksums };
       if (status.startsWith("98N")) throw new LibraryError("offline");
       // FOLIO has no status for an account without a location code, and knows its patrons all the same.
-      if (!status.startsWith("98") && this.#parts.config.library.user === "") throw new LibraryError("garbled");
+      if (!status.startsWith("98") && this.#parts.config.library.user === "")
+        throw new LibraryError("garbled");
       return {};
     });
     return trial === "away" ? { problem: this.lastProblem() } : trial;
@@ -113,7 +114,9 @@ export class LibrarySystem implements Library {
     if (typeof answer === "string") return answer;
     // Sierra and Polaris set flags for a missing PIN as for a block. The last known standing then holds.
     const isUnclear = answer.isPinRight === false && answer.blocks.includes("Barred");
-    return isUnclear && !answer.blocks.includes("Expired") ? "away" : this.#admit(user, this.#toFacts(answer));
+    return isUnclear && !answer.blocks.includes("Expired")
+      ? "away"
+      : this.#admit(user, this.#toFacts(answer));
   }
 
   async #talk<T>(talk: (conversation: Conversation) => Promise<T>): Promise<T | "away"> {

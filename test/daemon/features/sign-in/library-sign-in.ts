@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type TestContext } from "node:test";
+import type { TestContext } from "node:test";
 import { type Config, defaultConfig } from "../../../../config/index.ts";
 import type { Accounting } from "../../../../daemon/accounting.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
@@ -11,9 +11,7 @@ import { isRefusal, type Refusal } from "../../../../daemon/domain/refusal.ts";
 import { deriveUserId } from "../../../../daemon/features/directories/sources/person-id.ts";
 import { createSignIn } from "../../../../daemon/features/sign-in/credential-check.ts";
 import { DirectoryPasswords } from "../../../../daemon/features/sign-in/directory-passwords.ts";
-import {
-  LibrarySystem,
-} from "../../../../daemon/features/sign-in/library/library-system.ts";
+import { LibrarySystem } from "../../../../daemon/features/sign-in/library/library-system.ts";
 import { createPatronPins } from "../../../../daemon/features/sign-in/library/patron-pins.ts";
 import { createLog } from "../../../../daemon/runtime/log.ts";
 import { Guard } from "../../../../daemon/runtime/outgoing/address-guard.ts";
@@ -37,7 +35,8 @@ const secrets = {
   codeIndexes: () => [],
   bucket: () => "00",
 };
-export const nameOf = (outcome: User | Refusal): string => (isRefusal(outcome) ? outcome.refused : outcome.name);
+export const nameOf = (outcome: User | Refusal): string =>
+  isRefusal(outcome) ? outcome.refused : outcome.name;
 
 const readerOf = ({ reader }: World): StateReader =>
   partial<StateReader>({ ...reader, domains: "any", people: new People(reader).index });
@@ -73,4 +72,3 @@ export async function startSignIn(t: TestContext, settings: Partial<Config["libr
       accounting.query({ name: "user-by-login", login }) ?? assert.fail("no account"),
   };
 }
-

@@ -19,7 +19,11 @@ async function setUp(t: TestContext, ...[name, switches]: Parameters<typeof star
   // A text field drops the line breaks.
   const certificate = tls ? (tls.client.cert + tls.client.key).replaceAll("\n", "") : "";
   const url = `sip2${tls ? "s" : ""}://127.0.0.1:${port}`;
-  return { system, ...system.patrons, ...(await startSignIn(t, { ...account, institution, url, certificate })) };
+  return {
+    system,
+    ...system.patrons,
+    ...(await startSignIn(t, { ...account, institution, url, certificate })),
+  };
 }
 
 const accentedNames = {
@@ -57,7 +61,10 @@ for (const name of Object.keys(accentedNames) as (keyof typeof accentedNames)[])
     assert.match(await enter(lost.barcode, lost.pin), /^(patron-blocked|sign-in-failed)$/);
     set({ stopLost: false, stopExpired: true });
     const whenExpired = name === "folio" ? "sign-in-failed" : expired.name;
-    assert.equal(await enter(expired.barcode, expired.pin), system.expiryField ? "patron-blocked" : whenExpired);
+    assert.equal(
+      await enter(expired.barcode, expired.pin),
+      system.expiryField ? "patron-blocked" : whenExpired,
+    );
     assert.equal(await enter(blocked.barcode, blocked.pin), blocked.name);
     set({ stopBarred: true });
     assert.equal(await enter(blocked.barcode, blocked.pin), "patron-blocked");
@@ -81,7 +88,10 @@ test("a FOLIO that checks no PIN lets nobody in, and the test says why", async (
 for (const errorDetection of [false, true])
   for (const encoding of ["cp850", "latin1", "utf-8"] as const)
     test(`checksums ${errorDetection} and ${encoding} are found out, and the test makes no account`, async (t) => {
-      const { system, library, set, account, accented } = await setUp(t, "folio", { errorDetection, encoding });
+      const { system, library, set, account, accented } = await setUp(t, "folio", {
+        errorDetection,
+        encoding,
+      });
       set({ location: system.location });
       assert.partialDeepStrictEqual(await library.test(accented), {
         hasChecksums: errorDetection,
@@ -101,13 +111,26 @@ test("a missing client certificate is named, and one with another's key is not t
   assert.match(describeLibraryProblem("en", problem ?? assert.fail("passed")), /client certificate/);
   const { key, cert } = createSelfSigned("rsa", ["other"]);
   assert.ok(parseClientCertificate(key + cert));
-  for (const text of [cert, key, key + system.tls?.client.cert]) assert.equal(parseClientCertificate(text), undefined);
+  for (const text of [cert, key, key + system.tls?.client.cert])
+    assert.equal(parseClientCertificate(text), undefined);
 });
 
 test("a name shows its character set, and an account keeps the reading that it has", () => {
   const lineOf = (name: string, charset: "cp850" | "windows-1252"): Buffer =>
     encodeAs(charset, `64${" ".repeat(59)}AA1|AE${name}|BLY|`);
-  const names = ["Michèle", "François", "Weiß", "Sánchez", "Muñoz", "Émile", "Søren", "Jäger", "João", "Benoît", "ZOÉ"];
+  const names = [
+    "Michèle",
+    "François",
+    "Weiß",
+    "Sánchez",
+    "Muñoz",
+    "Émile",
+    "Søren",
+    "Jäger",
+    "João",
+    "Benoît",
+    "ZOÉ",
+  ];
   for (const charset of ["cp850", "windows-1252"] as const)
     for (const name of names) assert.equal(parsePatronAnswer(lineOf(name, charset), "20270101").name, name);
   assert.equal(parsePatronAnswer(lineOf("Zoé", "cp850"), "20270101", "Zo‚").name, "Zo‚");

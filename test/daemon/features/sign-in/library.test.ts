@@ -3,7 +3,12 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { type TestContext, test } from "node:test";
-import { type FakeLibrary, type FakePatron, sipAccount, startLibrarySystem } from "../../../../daemon/demo/library-system.ts";
+import {
+  type FakeLibrary,
+  type FakePatron,
+  sipAccount,
+  startLibrarySystem,
+} from "../../../../daemon/demo/library-system.ts";
 import type { User } from "../../../../daemon/domain/people/user.ts";
 import { librarySilenceMs } from "../../../../daemon/features/sign-in/library/library-system.ts";
 import { libraryTimeoutMs } from "../../../../daemon/features/sign-in/library/sip-connection.ts";
@@ -105,7 +110,10 @@ test("a request is sent again when the system asks for that", async (t) => {
     socket.write("96AZFEF6\r");
   };
   assert.equal(await enter(), "Zoé Lang");
-  assert.deepEqual(server.requests.map((line) => line.slice(0, 2)), ["93", "99", "63", "63", "63"]);
+  assert.deepEqual(
+    server.requests.map((line) => line.slice(0, 2)),
+    ["93", "99", "63", "63", "63"],
+  );
   assert.equal(server.requests[2], server.requests[3]);
 });
 

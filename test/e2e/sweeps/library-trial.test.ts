@@ -1,0 +1,59 @@
+// Tests the console's pages for a library system that needs a client certificate.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { startLibrarySystem } from "../../fakes/library-systems/index.ts";
+import { needs } from "../../setup/tools.ts";
+import { ApiBrowser } from "../api-browser.ts";
+import { sizes, browserTestMs as timeout } from "../browser.ts";
+import { openConsole } from "../console.ts";
+import { startHall } from "../hall.ts";
+
+test("the test with a card asks for the client certificate, and then shows what it read", {
+  skip: needs("chromium-headless-shell"),
+  timeout,
+}, async (t) => {
+  await using alma = await startLibrarySystem("alma");
+  const { authority, client } = alma.tls ?? assert.fail("no TLS");
+  const { barcode, pin, name } = alma.patrons.accented;
+  const { box } = await startHall(t);
+  const values = {
+    "network.authority": authority,
+    "library.url": `sip2s://127.0.0.1:${alma.port}`,
+    "library.user": alma.account.user,
+    "library.password": alma.account.password,
+  };
+  await box.client.call("PATCH /api/v1/settings", { body: { values } });
+  const { page, picture, assertAccessible } = await openConsole(t, box, { size: sizes.desk }, "/admin/settings");
+  const drawer = page.getByRole("dialog");
+  const tryCard = async (): Promise<void> => {
+    await page.getByRole("button", { name: "Tester avec une carte" }).click();
+    await drawer.getByLabel("Numéro de carte").fill(barcode);
+    await drawer.getByLabel("PIN de la carte").fill(pin);
+    await drawer.getByRole("button", { name: "Lancer le test" }).click();
+  };
+  await tryCard();
+  await drawer.getByText(/certificat client/).waitFor();
+  await picture("library-trial-refused");
+
+  await page.goto(new URL("/admin/settings?settings=library", box.ready.http).href);
+  const files = Object.entries(client).map(([part, pem]) => ({
+    name: `client-${part}.pem`,
+    mimeType: "text/plain",
+    buffer: Buffer.from(pem),
+  }));
+  await drawer.locator("input[type=file]").setInputFiles(files);
+  await assertAccessible();
+  await picture("library-settings");
+  await drawer.getByRole("button", { name: "Enregistrer" }).click();
+  await drawer.waitFor({ state: "detached" });
+
+  await tryCard();
+  await drawer.getByText(name).waitFor();
+  await drawer.getByText(/est sans effet/).waitFor();
+  await assertAccessible();
+  await picture("library-trial");
+  await page.setViewportSize(sizes.phone);
+  await picture("library-trial-phone");
+  assert.doesNotMatch(JSON.stringify(await box.client.call("GET /api/v1/settings", {})), /PRIVATE KEY-----/);
+  assert.equal(await new ApiBrowser(box).signIn(barcode, { password: pin }), "done");
+});
