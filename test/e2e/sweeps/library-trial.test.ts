@@ -23,7 +23,12 @@ test("the test with a card asks for the client certificate, and then shows what 
     "library.password": alma.account.password,
   };
   await box.client.call("PATCH /api/v1/settings", { body: { values } });
-  const { page, picture, assertAccessible } = await openConsole(t, box, { size: sizes.desk }, "/admin/settings");
+  const { page, picture, assertAccessible } = await openConsole(
+    t,
+    box,
+    { size: sizes.desk },
+    "/admin/settings",
+  );
   const drawer = page.getByRole("dialog");
   const tryCard = async (): Promise<void> => {
     await page.getByRole("button", { name: "Tester avec une carte" }).click();
