@@ -140,7 +140,7 @@ test("an Internet fax is forwarded and charged only for a user with the fax righ
     ["fax", "amelie", 2, 2_000, undefined],
   );
 
-  server.refusesRecipients = "550 no such mailbox";
+  server.refusesRecipients = "550 5.1.1 no such mailbox";
   await fax(tiff, "wrong@town-hall.example");
   await until("the refusal", async () =>
     (await scansIn(box)).find(

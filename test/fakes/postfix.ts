@@ -16,6 +16,8 @@ export interface Postfix extends AsyncDisposable {
 interface PostfixOptions {
   /** The server's name, with which OpenDKIM begins its verdicts. */
   readonly name: string;
+  /** The port to listen on; a free one by default. */
+  readonly port?: number;
   /** The DKIM records that OpenDKIM knows in place of DNS, by their name; absent: it does not run. */
   readonly keys?: Readonly<Record<string, string>>;
   /** Further lines of `main.cf`. */
@@ -38,12 +40,13 @@ scache unix - - n - 1 scache
 postlog unix-dgram n - n - 1 postlogd
 `;
 
-export async function startPostfix({ name, keys, to, settings = "" }: PostfixOptions): Promise<Postfix> {
+export async function startPostfix(options: PostfixOptions): Promise<Postfix> {
+  const { name, keys, to, settings = "" } = options;
   const directory = await mkdtemp(join(tmpdir(), "quoin-postfix-"));
   await chmod(directory, 0o755);
   const [etc, queue] = [join(directory, "etc"), join(directory, "queue")];
   for (const folder of [etc, queue]) await mkdir(folder);
-  const [port, filterPort] = [await freePort(), await freePort()];
+  const [port, filterPort] = [options.port ?? (await freePort()), await freePort()];
   const delivery =
     "port" in to
       ? `relayhost = [127.0.0.1]:${to.port}`

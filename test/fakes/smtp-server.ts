@@ -15,7 +15,7 @@ export interface ReceivedMail {
 }
 
 /** `END` is the end of a mail's data. */
-export type SmtpStep = "AUTH" | "MAIL" | "RCPT" | "END";
+export type SmtpStep = "GREETING" | "EHLO" | "STARTTLS" | "AUTH" | "MAIL" | "RCPT" | "DATA" | "END";
 
 export interface SmtpServer extends AsyncDisposable {
   readonly port: number;
@@ -98,7 +98,9 @@ export async function startSmtpServer({
         return text === "." ? keep() : void (letter.text += `${text.replace(/^\./, "")}\n`);
       const [, verb = "", rest = ""] = /^(\w+) ?(.*)$/.exec(text) ?? [];
       switch (verb.toUpperCase()) {
+        case "HELO":
         case "EHLO": {
+          if (refuses("EHLO")) return;
           const can = [
             ...(tls && !isSafe ? ["STARTTLS"] : []),
             ...(account ? ["AUTH PLAIN"] : []),
@@ -108,6 +110,7 @@ export async function startSmtpServer({
           return;
         }
         case "STARTTLS":
+          if (refuses("STARTTLS")) return;
           if (!tls) return say("502 5.5.1 not here");
           say("220 go on");
           socket.removeAllListeners("data");
@@ -132,6 +135,7 @@ export async function startSmtpServer({
           letter.to.push(/<(.*)>/.exec(rest)?.[1] ?? "");
           return say("250 ok");
         case "DATA":
+          if (refuses("DATA", letter.to[0])) return;
           letter.text = "";
           return say("354 go on");
         case "QUIT":
@@ -153,7 +157,7 @@ export async function startSmtpServer({
     sockets.add(socket);
     const client = tls && isEncrypted ? wrapInTls(socket, tls) : socket;
     serve(client, client !== socket);
-    client.write("220 a mail server for tests\r\n");
+    client.write(`${refuse?.("GREETING", "") ?? "220 a mail server for tests"}\r\n`);
   }).listen(0, host);
   await once(server, "listening");
   return {

@@ -18,6 +18,7 @@ import { secondMs } from "../../domain/time-units.ts";
 import type { User } from "../../domain/people/user.ts";
 import { waitAtMost } from "../../runtime/clock.ts";
 import { unconfirmedScanMailsFrom } from "../../state/feature-levels.ts";
+import { isSingledOut, type MailFailure } from "../../runtime/mail/mail-failure.ts";
 import type { Mailer } from "../../runtime/mail/outgoing-mail-queue.ts";
 import { lastAnswerMs } from "../../runtime/mail/servers.ts";
 import { deliverToFolder, type FolderFile, type FolderOutcome } from "../../runtime/outgoing/smb-client.ts";
@@ -64,7 +65,10 @@ const serverProblems: ReadonlySet<ScanProblem> = new Set<ScanProblem>([
 /** Stands for all file servers, where a failure concerns the account or the box. */
 const everyServer = "*";
 
-type Failure = { readonly problem: ScanProblem; readonly response: string };
+/** A scan whose content a mail server keeps refusing is uploaded at each try, so the tries become rare. */
+const refusedContent = { afterTries: 10, pauseMs: 15 * 60 * secondMs };
+
+type Failure = { readonly problem: ScanProblem; readonly response: string; readonly pauseMs?: number };
 
 export class ScanDeliveries {
   readonly #parts: ScanDeliveriesParts;
@@ -191,10 +195,11 @@ export class ScanDeliveries {
     return current?.to !== to || current?.mailTo !== mailTo;
   }
 
-  async #recordFailure(scan: Scan, { problem, response }: Failure): Promise<void> {
+  async #recordFailure(scan: Scan, { problem, response, pauseMs }: Failure): Promise<void> {
     const { id, to, tries = 0 } = scan;
     const { accounting, clock, store, log } = this.#parts;
-    const pause = longRetryDelaysMs[problem] ?? retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)] ?? 0;
+    const pause =
+      pauseMs ?? longRetryDelaysMs[problem] ?? retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)] ?? 0;
     const until = clock.now() + pause;
     log.warn("a scan was not delivered", { scan: id, problem, told: response });
     const { version, folder } = accounting.query({ name: "scanning" });
@@ -239,7 +244,7 @@ export class ScanDeliveries {
     return deliverToFolder({ ...place, user: folder.user, password }, file, this.#parts.clock);
   }
 
-  async #deliverAsMail(scan: Scan, user: User): Promise<FolderOutcome> {
+  async #deliverAsMail(scan: Scan, user: User): Promise<FolderOutcome | Failure> {
     const { accounting, mailer, store } = this.#parts;
     if (!mailer.isSetUp) return { problem: "mail-off", response: "" };
     const faxTo = scan.to === "fax" ? scan.faxTo : undefined;
@@ -284,11 +289,19 @@ export class ScanDeliveries {
     )
       return { problem: "mail-unconfirmed", response: failure.told };
     if (failure.mayHaveArrived) await store.change(scan.id, { unansweredMail: id });
-    const { isFinal } = failure;
-    if (isFinal && mailTo !== undefined) return { problem: "recipient-refused", response: failure.told };
-    const finalProblem = faxTo === undefined ? "mail-missing" : "fax-refused";
-    return { problem: isFinal ? finalProblem : "mail-failed", response: failure.told };
+    return toScanFailure(scan, failure);
   }
+}
+
+function toScanFailure({ to, mailTo, tries = 0 }: Scan, failure: MailFailure): Failure {
+  const { problem, isFinal, told: response } = failure;
+  if (!isFinal && !(isSingledOut(failure) && (problem === "address" || problem === "relay"))) {
+    const isSlowed = problem === "rejected" && tries >= refusedContent.afterTries;
+    return { problem: "mail-failed", response, ...(isSlowed && { pauseMs: refusedContent.pauseMs }) };
+  }
+  if (to === "fax") return { problem: "fax-refused", response };
+  if (problem === "large") return { problem: "mail-large", response };
+  return { problem: mailTo === undefined ? "mail-missing" : "recipient-refused", response };
 }
 
 /** Tells the reader of a mail that its scan cannot be searched, or that it lacks blank pages. */

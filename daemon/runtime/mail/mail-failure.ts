@@ -26,7 +26,9 @@ export type MailProblem =
   | "blocked"
   | "busy"
   | "inbox"
+  | "refused"
   | "address"
+  | "large"
   | "relay"
   | "expired"
   | "unconfirmed"
@@ -42,6 +44,12 @@ export interface MailFailure {
   readonly isFinal: boolean;
   /** True if the whole mail was sent and no answer came. */
   readonly mayHaveArrived?: boolean;
+  /** What the codes of a reply to the mail blame. Absent if no mail was named yet, or no reply came. */
+  readonly blames?: "sender" | "mail" | "policy" | "unknown";
+  /** True if the server may refuse every mail, although it said so in reply to a recipient or the data. */
+  readonly pausesQueue?: boolean;
+  /** How often the server accepted other mail between two refusals of this one. Absent unless it just has. */
+  readonly timesOvertaken?: number;
 }
 
 const maxResponseLength = 300;
@@ -62,19 +70,15 @@ export class MailError extends Error {
 }
 
 /** Says whether a failure concerns one mail, while others may get through. */
-export const isAboutOneMail = ({ problem }: MailFailure): boolean =>
-  ["address", "relay", "rejected"].includes(problem);
+export const isAboutOneMail = ({ blames, pausesQueue }: MailFailure): boolean =>
+  blames !== undefined && blames !== "sender" && !pausesQueue;
 
-/** Says whether a failure comes before any mail is named, so that connecting shows whether it lasts. */
-export const isAboutConnection = (failure: MailFailure): boolean =>
-  !isAboutOneMail(failure) &&
-  !["sign-in-needed", "sender", "quota", "sender-full", "throttled", "blocked", "busy"].includes(
-    failure.problem,
-  );
+/** Says whether a server keeps refusing a mail while it accepts others. */
+export const isSingledOut = ({ timesOvertaken = 0 }: MailFailure): boolean => timesOvertaken >= 3;
 
 /** Says whether a failure often ends by itself, like a server's restart or a cut of the network. */
 export const mayPass = ({ problem, cloud }: MailFailure): boolean =>
-  ["unreachable", "busy", "inbox", "rejected"].includes(problem) ||
+  ["unreachable", "busy", "inbox"].includes(problem) ||
   ["cloud-unreachable", "cloud-silent", "cloud-busy", "cloud-garbled"].includes(cloud ?? "");
 
 /** Returns the error for a connection that failed, and undefined if the server answered. */

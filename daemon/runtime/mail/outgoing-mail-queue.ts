@@ -15,9 +15,11 @@ import type { ServerNumber } from "./mail-accounts.ts";
 import type { MailFailure } from "./mail-failure.ts";
 import {
   applyFailure,
+  chooseProbe,
   findReasonToGiveUp,
   hasteOf,
   isExcused,
+  isRefusedInDoubt,
   type PendingMail,
   type QueueOptions,
   rankOf,
@@ -50,6 +52,7 @@ const pollIntervalMs = 30_000;
 const keepFailedMs = 7 * 24 * 60 * minuteMs;
 /** The queue's size limit, which stops a runaway sender from filling the disk. */
 export const maxQueuedMails = 5_000;
+const turnedAwayFile = "turned-away";
 
 export class Mailer {
   readonly #parts: MailerParts;
@@ -60,6 +63,8 @@ export class Mailer {
   readonly #inTurn = createSerialQueue();
   #turnedAway = { count: 0, lastAt: 0 };
   #refusalsInRow = 0;
+  /** The mails that were given up since a server last accepted one. */
+  #givenUpInRow: string[] = [];
   #wasLastDelivered = false;
   #cancelWakeUp: (() => void) | undefined;
   #isClosed = false;
@@ -82,7 +87,7 @@ export class Mailer {
     return this.#listWaiting().length >= maxQueuedMails;
   }
 
-  /** How many mails the full queue has turned away. The count ends a week after the last, or with a restart. */
+  /** How many mails the full queue has turned away. The count ends a week after the last. */
   get turnedAway(): number {
     const { count, lastAt } = this.#turnedAway;
     return this.#parts.clock.now() - lastAt < keepFailedMs ? count : 0;
@@ -96,10 +101,13 @@ export class Mailer {
   /** Queues a mail and resolves once it is on disk. Returns false if the queue is full. */
   async send(mail: Mail, options: QueueOptions = {}): Promise<boolean> {
     await this.#ready;
-    const { clock, random } = this.#parts;
+    const { clock, random, directory } = this.#parts;
     const at = clock.now();
     if (this.isFull) {
       this.#turnedAway = { count: this.turnedAway + 1, lastAt: at };
+      await this.#inTurn(() =>
+        replaceFile(join(directory, turnedAwayFile), JSON.stringify(this.#turnedAway)),
+      );
       return false;
     }
     const displaced =
@@ -112,27 +120,30 @@ export class Mailer {
 
   /**
    * Sends an awaited mail that the caller stores and retries itself. It shares the queue's connection, and
-   * fails without a try while the queue is paused.
+   * may fail without a try while the queue is paused.
    */
   async sendUnstored(
     mail: Mail,
     { id, tries }: Pick<PendingMail, "id" | "tries">,
   ): Promise<MailFailure | undefined> {
     const failure = await this.#servers.deliver(mail, id, hasteOf({ priority: "awaited", tries }));
-    if (failure?.problem !== "relay" || !failure.told.startsWith("5")) return failure;
-    // A server that is paused or away may still take what another one refuses to relay.
-    return { ...failure, isFinal: this.servers().every((server) => !server.failure) };
+    if (failure) return failure;
+    await this.#afterAcceptance(isRefusedInDoubt);
+    void this.sendDue();
+    return undefined;
   }
 
   /**
-   * Sends the mail of a test button, with a new sign-in. If it is accepted, a paused queue goes on. `only`
+   * Sends the mail of a test button, with a new sign-in. If it is accepted, all waiting mail is tried. `only`
    * restricts it to one server.
    */
   async attempt(mail: Mail, only?: ServerNumber): Promise<MailFailure | undefined> {
     const { clock, random } = this.#parts;
     const failure = await this.#servers.deliverTrial(mail, uuidv7(clock.now(), random), only);
-    if (!failure) void this.sendDue();
-    return failure;
+    if (failure) return failure;
+    await this.#afterAcceptance(() => true);
+    void this.sendDue();
+    return undefined;
   }
 
   /** Sends what may leave now, and resolves when the rest has to wait. */
@@ -144,12 +155,13 @@ export class Mailer {
     const now = this.#parts.clock.now();
     const waiting = this.#listWaiting();
     const failure = waiting.length > 0 ? this.#servers.refusal : undefined;
-    const due = this.#listDue().length;
+    const due = (failure ? waiting : this.#listDue()).length;
     const leftMs = due > 0 ? this.#servers.estimateMs(due) : undefined;
+    const firstDueAt = Math.max(now, Math.min(...waiting.map(({ nextAt }) => nextAt)));
     return {
       waiting: waiting.length,
-      ...(leftMs !== undefined && { doneAt: Math.ceil((now + leftMs) / minuteMs) * minuteMs }),
-      ...(failure && { pause: { failure, until: now + this.#servers.waitMs("none") } }),
+      ...(leftMs !== undefined && { doneAt: Math.ceil((firstDueAt + leftMs) / minuteMs) * minuteMs }),
+      ...(failure && { pause: { failure, until: Math.max(firstDueAt, now + this.#servers.waitMs("none")) } }),
     };
   }
 
@@ -233,10 +245,13 @@ export class Mailer {
       (a, b) =>
         Number(a.goesLast ?? false) - Number(b.goesLast ?? false) || rankOf(a) - rankOf(b) || a.at - b.at,
     );
-    if (!this.#servers.refusal) return due[0];
+    const { refusal } = this.#servers;
+    if (!refusal) return due[0];
+    const awaited = due.find((pending) => hasteOf(pending) === "cuts-pause");
+    if (refusal.pausesQueue) return awaited ?? chooseProbe(this.#listWaiting(), due);
     // Every third try is made with another mail, in case the first in line is itself what the server refuses.
     if (this.#refusalsInRow % 3 === 2) due.sort((a, b) => a.tries - b.tries);
-    return due.find((pending) => hasteOf(pending) === "cuts-pause") ?? due[0];
+    return awaited ?? due[0];
   }
 
   async #dropOld(): Promise<void> {
@@ -258,14 +273,32 @@ export class Mailer {
     this.#refusalsInRow = failure && isExcused(failure) ? this.#refusalsInRow + 1 : 0;
     const followsDelivery = this.#wasLastDelivered;
     this.#wasLastDelivered = !failure;
-    if (!failure) return this.#change(id, () => undefined);
-    const isSuspect = isExcused(failure) && excusedTries > 1 && followsDelivery;
+    if (!failure) {
+      await this.#change(id, () => undefined);
+      return this.#afterAcceptance(isRefusedInDoubt);
+    }
+    if (failure.isFinal) this.#givenUpInRow.push(id);
+    // The server may have refused those addresses for the same reason as it now refuses all.
+    for (const other of failure.pausesQueue ? this.#givenUpInRow.splice(0) : [])
+      await this.#change(other, ({ failedAt: _, ...given }) =>
+        applyFailure(given, { ...failure, told: given.failure?.told ?? "" }, clock.now()),
+      );
+    const isSuspect = isExcused(failure) && !failure.pausesQueue && excusedTries > 1 && followsDelivery;
     await this.#change(id, (current) => ({
       ...applyFailure(current, failure, clock.now()),
       ...(isSuspect && { nextAt: clock.now() + standBackMs, goesLast: failure.problem !== "busy" }),
     }));
     const isOver = this.#mails.get(id)?.failedAt !== undefined;
     log.warn("a mail was not delivered", { mail: id, problem: failure.problem, isOver });
+  }
+
+  /** A server has accepted a mail, so the chosen ones need not wait for their next try. */
+  async #afterAcceptance(isChosen: (pending: PendingMail) => boolean): Promise<void> {
+    const now = this.#parts.clock.now();
+    this.#givenUpInRow = [];
+    for (const pending of this.#listWaiting())
+      if (pending.nextAt > now && isChosen(pending))
+        await this.#change(pending.id, (current) => ({ ...current, nextAt: now }));
   }
 
   /**
@@ -310,6 +343,8 @@ export class Mailer {
           log.error("a mail cannot be read", { file: name, error });
         }
       }
+      const count = await readFile(join(directory, turnedAwayFile), "utf8").catch(() => undefined);
+      if (count) this.#turnedAway = JSON.parse(count) as { count: number; lastAt: number };
     } catch (error) {
       log.error("the mails cannot be read", { error });
     }

@@ -1,6 +1,6 @@
 // A mail that waits in the queue: when its turn comes, and what a failure does to it. Pure.
-import { dayMs, minuteMs } from "../../domain/time-units.ts";
-import { isAboutOneMail, type MailFailure } from "./mail-failure.ts";
+import { dayMs, hourMs, minuteMs } from "../../domain/time-units.ts";
+import { isAboutOneMail, isSingledOut, type MailFailure } from "./mail-failure.ts";
 import type { Haste } from "./server-pace.ts";
 import type { Mail } from "./smtp.ts";
 
@@ -37,8 +37,12 @@ export interface PendingMail extends QueueOptions {
   readonly failedAt?: number;
 }
 
-/** Retry delays for a mail that is put off. They total two days, so that it survives a weekend. */
+/** Retry delays for a mail that the server refuses while it accepts others. */
 const retryDelaysMs = [1, 5, 15, 60, 240, 480, 960, 1200].map((minutes) => minutes * minuteMs);
+/** Such a mail is tried for at least this long, so that it survives a weekend. */
+const minWaitMs = 2 * dayMs;
+/** While the queue is paused, a refused mail leaves its turn to the others for at most this long. */
+const maxTurnDelayMs = 10 * minuteMs;
 /** Mails name people and documents, so they do not wait for ever for a server that nobody repairs. */
 const maxWaitMs = 30 * dayMs;
 
@@ -57,13 +61,44 @@ export const isExcused = (failure: MailFailure): boolean =>
 export function applyFailure(pending: PendingMail, failure: MailFailure, now: number): PendingMail {
   const { tries, excusedTries = 0 } = pending;
   const tried = { ...pending, failure, tries: tries + 1 };
-  if (isExcused(failure)) return { ...tried, excusedTries: excusedTries + 1 };
+  if (isExcused(failure)) {
+    const nextAt = now + Math.min(2 ** excusedTries * minuteMs, maxTurnDelayMs);
+    return { ...tried, excusedTries: excusedTries + 1, ...(failure.pausesQueue && { nextAt }) };
+  }
   // One lost answer may mean a lost mail. A server that never answers would get a copy at every try.
   if (failure.mayHaveArrived && pending.mayHaveArrived)
     return { ...tried, failure: { problem: "unconfirmed", told: "", isFinal: true }, failedAt: now };
   const delayMs = retryDelaysMs[tries - excusedTries];
-  if (failure.isFinal || delayMs === undefined) return { ...tried, failedAt: now };
-  return { ...tried, nextAt: now + delayMs, ...(failure.mayHaveArrived && { mayHaveArrived: true }) };
+  const isHopeless = delayMs === undefined && isSingledOut(failure);
+  if (failure.isFinal || now - pending.at >= (isHopeless ? minWaitMs : maxWaitMs))
+    return { ...tried, failedAt: now };
+  // While no other mail passes, the fault may be the server's, and its repair must be noticed.
+  const nextAt = now + Math.min(delayMs ?? dayMs, failure.timesOvertaken ? dayMs : hourMs);
+  return { ...tried, nextAt, ...(failure.mayHaveArrived && { mayHaveArrived: true }) };
+}
+
+/** Says whether a mail was last refused while no other passed, so that an accepted mail is news for it. */
+export const isRefusedInDoubt = ({ failure }: PendingMail): boolean =>
+  failure !== undefined && (failure.pausesQueue || isAboutOneMail(failure)) && !failure.timesOvertaken;
+
+/**
+ * Chooses the mail that finds out whether a server refuses all mail. Bad addresses come in blocks, like a class
+ * that has left, so it is the newest of the least tried mails, or else the middle of their longest stretch.
+ */
+export function chooseProbe(
+  waiting: readonly PendingMail[],
+  due: readonly PendingMail[],
+): PendingMail | undefined {
+  const fewestTries = Math.min(...due.map(({ tries }) => tries));
+  const candidates = new Set(due.filter(({ tries }) => tries === fewestTries));
+  let stretch: PendingMail[] = [];
+  let longest = stretch;
+  for (const pending of waiting) {
+    if (candidates.has(pending)) stretch.push(pending);
+    else stretch = [];
+    if (stretch.length > longest.length) longest = stretch;
+  }
+  return stretch.at(-1) ?? longest[Math.floor(longest.length / 2)];
 }
 
 /** Returns why a mail has waited too long, if it has. `refusal` is why no server takes mail. */

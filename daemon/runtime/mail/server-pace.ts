@@ -2,7 +2,6 @@
 import { dayMs, minuteMs, secondMs } from "../../domain/time-units.ts";
 import type { Clock } from "../clock.ts";
 import { isAboutOneMail, type MailFailure } from "./mail-failure.ts";
-import { isUnexplainedDelay } from "./smtp-replies.ts";
 
 /** What a mail may skip: nothing, the gap between two mails, or also most of a long pause. */
 export type Haste = "none" | "skips-gap" | "cuts-pause";
@@ -11,13 +10,13 @@ export type Haste = "none" | "skips-gap" | "cuts-pause";
 const outagePausesMs = [5, 15, 30, 60].map((seconds) => seconds * secondMs);
 /** Servers count by the minute, and lock or throttle an account that they refuse again and again. */
 const refusalPausesMs = [1, 1, 2, 5, 10].map((minutes) => minutes * minuteMs);
+/** While it is open whether a server refuses all mail, each refusal lengthens the pause by this much. */
+const probeStepMs = secondMs / 2;
 const cutPauseMs = 15 * secondMs;
 /** The rest of a server's limit is left to mail that people wait for, and to the other boxes. */
 const usedShare = 0.9;
 /** A limit is then measured again, because another box may have been using a part of it. */
 const maxSlowedMs = 15 * minuteMs;
-/** When so many mails in a row are put off, the cause is not in the mails. */
-const maxUnexplainedDelays = 5;
 
 interface Pause {
   readonly failure: MailFailure;
@@ -35,13 +34,24 @@ interface Limit {
   readonly slowedUntil: number;
 }
 
+function computePauseMs({ failure, refusals }: Pause, haste: Haste): number {
+  // Only another mail can show that the server works, so the next ones are tried soon.
+  if (failure.pausesQueue)
+    return failure.blames === "mail" || haste === "cuts-pause"
+      ? 0
+      : Math.min(refusals * probeStepMs, minuteMs);
+  const pauses = failure.problem === "unreachable" ? outagePausesMs : refusalPausesMs;
+  const wholeMs = pauses[Math.min(refusals, pauses.length) - 1] ?? 0;
+  const leastMs = failure.problem === "busy" ? minuteMs : cutPauseMs;
+  return haste === "cuts-pause" ? Math.min(wholeMs, leastMs) : wholeMs;
+}
+
 export class ServerPace {
   readonly #clock: Pick<Clock, "monotonic">;
   /** When the mails of the last minute were accepted. */
   #accepted: number[] = [];
   #pause: Pause | undefined;
   #limit: Limit | undefined;
-  #unexplainedDelays = 0;
   #meanDeliveryMs = 0;
 
   constructor(clock: Pick<Clock, "monotonic">) {
@@ -61,11 +71,7 @@ export class ServerPace {
 
   recordFailure(failure: MailFailure): void {
     if (isAboutOneMail(failure)) {
-      this.#pause = undefined;
-      this.#unexplainedDelays = isUnexplainedDelay(failure) ? this.#unexplainedDelays + 1 : 0;
-      if (this.#unexplainedDelays < maxUnexplainedDelays) return;
-      this.#unexplainedDelays = 0;
-      this.recordFailure({ ...failure, problem: "busy" });
+      if (!this.refusal?.pausesQueue) this.resume();
       return;
     }
     const at = this.#clock.monotonic();
@@ -78,17 +84,11 @@ export class ServerPace {
 
   resume(): void {
     this.#pause = undefined;
-    this.#unexplainedDelays = 0;
   }
 
   pauseLeftMs(haste: Haste): number {
     if (!this.#pause) return 0;
-    const { failure, refusals, at } = this.#pause;
-    const pauses = failure.problem === "unreachable" ? outagePausesMs : refusalPausesMs;
-    const wholeMs = pauses[Math.min(refusals, pauses.length) - 1] ?? 0;
-    const leastMs = failure.problem === "busy" ? minuteMs : cutPauseMs;
-    const pauseMs = haste === "cuts-pause" ? Math.min(wholeMs, leastMs) : wholeMs;
-    return Math.max(0, at + pauseMs - this.#clock.monotonic());
+    return Math.max(0, this.#pause.at + computePauseMs(this.#pause, haste) - this.#clock.monotonic());
   }
 
   gapLeftMs(haste: Haste): number {

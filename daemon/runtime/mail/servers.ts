@@ -6,7 +6,8 @@ import { type Clock, waitAtMost } from "../clock.ts";
 import { createSerialQueue } from "../serial-queue.ts";
 import { AccountHealth, type AccountState } from "./account-health.ts";
 import { listMailServers, type MailServer, type MailTokens, type ServerNumber } from "./mail-accounts.ts";
-import { isAboutConnection, isAboutOneMail, type MailFailure } from "./mail-failure.ts";
+import { isAboutOneMail, type MailFailure } from "./mail-failure.ts";
+import { RefusalHistory } from "./refusal-history.ts";
 import { type Haste, ServerPace } from "./server-pace.ts";
 import { composeMail, type Mail } from "./smtp.ts";
 import { SmtpClient, type WaitingTimes, waitingTimes } from "./smtp-client.ts";
@@ -35,6 +36,7 @@ interface Channel {
   readonly client: SmtpClient;
   readonly health: AccountHealth;
   readonly pace: ServerPace;
+  readonly history: RefusalHistory;
 }
 
 interface Delivery {
@@ -108,7 +110,7 @@ export class MailServers {
   async recheck(): Promise<void> {
     for (const channel of this.#listChannels()) {
       const { failure, idleMs = 0 } = channel.health.stateOf(channel.server);
-      if (!this.#isClosed && failure && isAboutConnection(failure) && idleMs >= recheckAfterMs)
+      if (!this.#isClosed && failure && !failure.blames && idleMs >= recheckAfterMs)
         await this.#sendOnNewConnection(channel);
     }
   }
@@ -138,7 +140,7 @@ export class MailServers {
   }
 
   async #send(
-    { server, client, health, pace }: Channel,
+    { server, client, health, pace, history }: Channel,
     times: WaitingTimes,
     delivery?: Delivery,
   ): Promise<MailFailure | undefined> {
@@ -146,9 +148,11 @@ export class MailServers {
     const startedAt = clock.monotonic();
     const mail =
       delivery && (await composeMail(server.sender, delivery.mail, delivery.id, readLetterhead?.()));
-    const failure = await client.send(mail, times);
-    // The refusal of an address concerns only this mail, so it does not mark the server as failing.
-    health.record(server, failure?.isFinal || failure?.problem === "relay" ? undefined : failure);
+    const answer = await client.send(mail, times);
+    if (delivery && !answer) history.recordAcceptance(delivery.id);
+    const failure =
+      delivery && answer ? history.judge(answer, delivery.id, delivery.mail.to, clock.monotonic()) : answer;
+    health.record(server, failure && !isAboutOneMail(failure) ? failure : history.doubt);
     if (failure) pace.recordFailure(failure);
     else if (mail) pace.recordAcceptance(clock.monotonic() - startedAt);
     else pace.resume();
@@ -165,6 +169,7 @@ export class MailServers {
           client: new SmtpClient(server, tokens, clock),
           health: new AccountHealth(clock),
           pace: new ServerPace(clock),
+          history: new RefusalHistory(),
         },
     );
     for (const channel of before) if (!this.#channels.includes(channel)) channel.client.close();
@@ -196,7 +201,16 @@ async function tryEach(
     failures.push(failure);
   }
   const chief =
-    failures.find(({ mayHaveArrived }) => mayHaveArrived) ?? failures.find(isAboutOneMail) ?? failures[0];
+    failures.find(({ mayHaveArrived }) => mayHaveArrived) ??
+    failures.find(isAboutOneMail) ??
+    failures.find(({ pausesQueue }) => pausesQueue) ??
+    failures[0];
   if (chief === undefined) return { problem: "not-set-up", told: "", isFinal: false };
-  return { ...chief, isFinal: failures.every(({ isFinal }) => isFinal) };
+  // A server that is paused or away may still take what another one singles out.
+  const isUndecided = chief.timesOvertaken !== undefined && !failures.every(isAboutOneMail);
+  return {
+    ...chief,
+    isFinal: failures.every(({ isFinal }) => isFinal),
+    ...(isUndecided && { timesOvertaken: 1 }),
+  };
 }

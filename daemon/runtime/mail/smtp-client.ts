@@ -9,7 +9,7 @@ import { loadSiteAuthorities } from "../outgoing/site-authorities.ts";
 import { type MailAccount, type MailTokens, withSignIn } from "./mail-accounts.ts";
 import { isAboutOneMail, MailError, type MailFailure } from "./mail-failure.ts";
 import type { ComposedMail } from "./smtp.ts";
-import { isEndOfSession, type SmtpError, toMailFailure } from "./smtp-replies.ts";
+import { type SmtpError, toConnectionFailure, toMailFailure } from "./smtp-replies.ts";
 
 export interface WaitingTimes {
   readonly greetingMs: number;
@@ -52,12 +52,13 @@ export class SmtpClient {
     this.#cancelIdleTimer?.();
     if (mail && this.#session?.destroyed === false) {
       const failure = await this.#transfer(this.#session, mail);
-      if (!failure || !isEndOfSession(failure)) return failure;
+      // A kept connection may only have lasted too long, so a new one is asked too.
+      if (!failure || isAboutOneMail(failure) || failure.mayHaveArrived) return failure;
     }
     return withSignIn(this.#account, this.#tokens, async (accessToken) => {
       const failure = await this.#open(accessToken, times).then(
         (session) => mail && this.#transfer(session, mail),
-        (error: SmtpError) => toMailFailure(error, this.#account),
+        (error: SmtpError) => toConnectionFailure(error, this.#account),
       );
       if (failure?.problem === "sign-in") throw new MailError(failure.problem, failure.told);
       return failure;

@@ -1,4 +1,4 @@
-// Tells from an SMTP server's reply what was refused: one mail, the box's account, or its pace. Pure.
+// Reads an SMTP server's refusal. Its step and codes tell what it blames; its words only choose the advice. Pure.
 
 import type { MailAccount } from "./mail-accounts.ts";
 import { type MailFailure, type MailProblem, findConnectionError } from "./mail-failure.ts";
@@ -11,11 +11,8 @@ export interface SmtpError extends Error {
   readonly response?: string;
 }
 
-/**
- * Replies that concern the box's account, at whichever command they come. Most have a permanent code, yet the
- * mail has to wait until the account is put right. They are Exchange's, Gmail's and Postfix's.
- */
-const accountProblems: readonly (readonly [RegExp, MailProblem])[] = [
+/** Wordings of Exchange, Gmail and Postfix for which there is better advice than the general one. */
+const adviceByWording: readonly (readonly [RegExp, MailProblem])[] = [
   [/SmtpClientAuthentication is disabled/i, "smtp-off"],
   [/^5\d\d 5\.7\.30 Basic|^534 5\.7\.9 Application-specific/, "oauth-needed"],
   [/SendAsDenied|^550 5\.7\.60 /, "sender"],
@@ -30,27 +27,63 @@ const accountProblems: readonly (readonly [RegExp, MailProblem])[] = [
   [/too many (e-?mails|mails|messages|connections)/i, "busy"],
   // A mail has one recipient, so "too many" can only mean those of the mails before it.
   [/^4.*too many recipients|^4\d\d 4\.3\.[12] |^4.*server busy/i, "busy"],
-  // Postfix gives its verdict on the client and the sender only in reply to the recipient.
   [/Sender address rejected/i, "sender"],
   [/(Client host|Helo command|SASL login name) rejected|Client host \S+ blocked/i, "blocked"],
+  [/relay(ing| access)? (denied|not permitted)|unable to relay/i, "relay"],
+  [/^530 .*STARTTLS/i, "no-tls"],
+  [/^530 /, "sign-in-needed"],
 ];
 
-/** Limits of one recipient, whose words resemble those of the sender's limits. */
-const recipientLimit = /receiving mail|receive limit|^\d+ [45]\.2\.12[12] /i;
+/** Status codes of RFC 3463 and RFC 7505, without their first digit. */
+const statusOf = {
+  recipient: /^(1\.([1236]|10)|2\.[12])$/,
+  size: /^(2\.3|3\.4)$/,
+  policy: /^(7\.\d+|1\.[78])$/,
+  overload: /^3\.[12]$/,
+};
 
-/** Classifies an SMTP error. It is final only if the server refuses this very mail permanently (5xx). */
-export function toMailFailure(error: SmtpError, account: MailAccount): MailFailure {
+/** Classifies a failure to connect or to sign in. */
+export function toConnectionFailure(error: SmtpError, account: MailAccount): MailFailure {
   const broken = error.response === undefined && findConnectionError(error, account);
   if (broken) return broken.failure;
-  const reply = toPlainReply(error.response ?? "");
-  const known = recipientLimit.test(reply) ? undefined : accountProblems.find(([words]) => words.test(reply));
-  const problem = known?.[1] ?? classify(error);
-  const isPermanent = error.responseCode === undefined || error.responseCode >= 500;
-  return {
-    problem,
-    told: (error.response ?? error.message).slice(0, 300),
-    isFinal: isPermanent && (problem === "address" || problem === "rejected"),
-  };
+  const advice = findAdvice(error);
+  // A sign-in that is refused with 530 did not lack an account.
+  const problem = advice && advice !== "sign-in-needed" ? advice : classifyConnection(error);
+  return { problem, told: (error.response ?? error.message).slice(0, 300), isFinal: false };
+}
+
+/** Classifies a failure to hand a mail over. It is final only if its codes blame this very mail for good. */
+export function toMailFailure(error: SmtpError, account: MailAccount): MailFailure {
+  const { code, responseCode, response = "" } = error;
+  if (responseCode === undefined)
+    return code === "EENVELOPE" && error.command === "API"
+      ? { problem: "address", told: error.message.slice(0, 300), isFinal: true, blames: "mail" }
+      : toConnectionFailure(error, account);
+  const [blames, problem] = classifyReply(error, responseCode);
+  const told = response.slice(0, 300);
+  if (blames === "mail") return { problem, told, isFinal: responseCode >= 500, blames };
+  return { problem: findAdvice(error) ?? problem, told, isFinal: false, blames };
+}
+
+function classifyReply(
+  { command, response = "" }: SmtpError,
+  code: number,
+): [NonNullable<MailFailure["blames"]>, MailProblem] {
+  const status = /^\d{3}[ -]#?[45]\.(\d+\.\d+)\b/.exec(response)?.[1] ?? "";
+  const isPermanent = code >= 500;
+  const isAtRecipient = command === "RCPT TO";
+  const problem = isPermanent && isAtRecipient ? "address" : "rejected";
+  if (code === 421 || (!isPermanent && statusOf.overload.test(status))) return ["sender", "busy"];
+  if (isPermanent && statusOf.size.test(status)) return ["mail", "large"];
+  // 552 may mean the size of the mail, which a server can refuse at any step.
+  if (command === "MAIL FROM" && code !== 552) return ["sender", isPermanent ? "sender" : "busy"];
+  if (isAtRecipient && statusOf.recipient.test(status)) return ["mail", problem];
+  return [code === 530 || (isPermanent && statusOf.policy.test(status)) ? "policy" : "unknown", problem];
+}
+
+function findAdvice({ response = "" }: SmtpError): MailProblem | undefined {
+  const reply = toPlainReply(response);
+  return adviceByWording.find(([words]) => words.test(reply))?.[1];
 }
 
 /** Joins the lines of a reply and drops its addresses, so that no recipient's name is read as a reason. */
@@ -61,31 +94,11 @@ const toPlainReply = (response: string): string =>
     .replaceAll(/\s*\n\d{3}[ -](\d\.\d+\.\d+ +)?/g, " ")
     .replaceAll(/\S+@\S+/g, "");
 
-function classify({ code, command, responseCode = 0, message }: SmtpError): MailProblem {
-  const isPermanent = responseCode >= 500;
-  const isTemporary = responseCode >= 400 && !isPermanent;
+function classifyConnection({ code, responseCode = 0, message }: SmtpError): MailProblem {
+  const isTemporary = responseCode >= 400 && responseCode < 500;
   if (responseCode === 421) return "busy";
   if (code === "EAUTH") return isTemporary ? "busy" : "sign-in";
   if (code === "ETLS" || /\bSTARTTLS(\s|$)/i.test(message)) return "no-tls";
-  if (responseCode === 530) return "sign-in-needed";
-  if (!isPermanent && !isTemporary) {
-    if (code === "EENVELOPE") return "address";
-    return /certificate/i.test(message) ? "certificate" : "unreachable";
-  }
-  // With 552, the server refuses the size of the mail, which it may do at any moment.
-  if (responseCode === 552 && command !== "RCPT TO") return "rejected";
-  if (command === "MAIL FROM") return isPermanent ? "sender" : "busy";
-  if (command !== "RCPT TO" && command !== "DATA") return isPermanent ? "blocked" : "busy";
-  if (/relay(ing| access)? (denied|not permitted)|unable to relay/i.test(message)) return "relay";
-  return isPermanent && code === "EENVELOPE" ? "address" : "rejected";
+  if (responseCode >= 400) return isTemporary ? "busy" : "blocked";
+  return /certificate/i.test(message) ? "certificate" : "unreachable";
 }
-
-/** Says whether a kept connection may only have lasted too long, so that a new one would be served. */
-export const isEndOfSession = ({ problem, told, mayHaveArrived }: MailFailure): boolean =>
-  problem === "busy"
-    ? /session|(this|one|per) connection|expired|timeout|too many errors/i.test(told)
-    : !mayHaveArrived && ["unreachable", "sign-in", "sign-in-needed"].includes(problem);
-
-/** Says whether a server put a mail off without blaming its address or mailbox (RFC 3463: X.1 and X.2). */
-export const isUnexplainedDelay = ({ problem, told, isFinal }: MailFailure): boolean =>
-  problem === "rejected" && !isFinal && !/^\d+[ -]4\.[12]\.|gr[ae]y.?list/i.test(told);

@@ -107,15 +107,15 @@ test("a full outgoing mail queue rejects a new mail, and the box warns of the lo
     const waiting = { id: `${n}`, mail: letter, at: 0, tries: 0, nextAt: Number.MAX_SAFE_INTEGER };
     writeFileSync(join(directory, `${n}.json`), JSON.stringify(waiting));
   }
-  const mailer = open();
+  let mailer = open();
   const core = partial<Core>({
-    mailer,
     mailbox: partial({ state: () => undefined }),
     config: defaultConfig,
     zone: "UTC",
     clock,
   });
-  const listFindings = () => Array.from(checkMail(core, "en"), ({ code, facts }) => [code, facts]);
+  const listFindings = () =>
+    Array.from(checkMail({ ...core, mailer }, "en"), ({ code, facts }) => [code, facts]);
   assert.equal(await mailer.send(letter), false);
   assert.deepEqual(listFindings(), [
     ["mail-full", { n: maxQueuedMails }],
@@ -124,6 +124,9 @@ test("a full outgoing mail queue rejects a new mail, and the box warns of the lo
   await mailer.amend(({ id, mail }) => (id === "0" ? undefined : mail));
   assert.deepEqual(listFindings(), [["mail-lost", { n: 1 }]]);
   await mailer.close();
+  mailer = open();
+  await mailer.close();
+  assert.deepEqual(listFindings(), [["mail-lost", { n: 1 }]], "also after a restart");
   clock.advance(7 * 24 * 60 * 60_000);
   assert.deepEqual(listFindings(), []);
 });

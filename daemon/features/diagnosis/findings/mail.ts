@@ -46,11 +46,13 @@ function* checkOutgoingMail({ mailer }: Core, language: Language): Iterable<Find
     yield { level: levelOf(broken), code: "mail-stuck", facts: explain(language, broken[0].failure) };
     return;
   }
-  for (const { server, failure } of servers.some((one) => !one.failure) ? servers : [])
-    if (failure) yield { level: "advice", code: "mail-server", subject: server, facts: { server } };
+  for (const { server } of broken)
+    yield { level: "advice", code: "mail-server", subject: server, facts: { server } };
   // Unlike the state of a server, a mail's last failure is still known after a restart.
-  const [first, ...others] = pending.flatMap(
-    ({ failure, failedAt }) => (failedAt === undefined && failure?.problem !== "busy" && failure) || [],
+  const [first, ...others] = pending.flatMap(({ failure, failedAt }) =>
+    failure && failedAt === undefined && (failure.problem !== "busy" || isAboutOneMail(failure))
+      ? failure
+      : [],
   );
   if (first)
     yield {

@@ -67,6 +67,7 @@ export const mailOAuth = {
   "detail.mail-sender-full": "the sender's own mailbox is full",
   "detail.mail-throttled": "Microsoft has suspended sending after repeated errors",
   "detail.mail-blocked": "the mail server blocks this box or its account",
+  "detail.mail-refused": "the mail server refused the latest mail",
   "detail.mail-busy": "the mail server is limiting mail for now",
   "detail.mail-relay": "the mail server doesn't forward mail to this domain",
   "detail.mail-expired": "its link or code expired before it could leave",
@@ -94,6 +95,8 @@ export const mailOAuth = {
   "mail.remedy.throttled":
     "Check the mailbox's space, licence and right to send. Mail leaves when Microsoft lifts the block.",
   "mail.remedy.blocked": "Ask the mail server's administrator to allow them.",
+  "mail.remedy.refused":
+    "Read the server's answer, then send a test mail to a valid address. Waiting mail is kept.",
   "mail.remedy.busy":
     "Waiting mail leaves by itself. The mail server's administrator may be able to raise the limit.",
   "mail.remedy.relay": "Enter an account, or have the box's address allowed to relay.",

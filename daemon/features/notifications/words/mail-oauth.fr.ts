@@ -72,6 +72,7 @@ export const mailOAuth: Translation<typeof english> = {
   "detail.mail-sender-full": "la boîte de l'expéditeur est pleine",
   "detail.mail-throttled": "Microsoft a suspendu les envois après des erreurs répétées",
   "detail.mail-blocked": "le serveur de messagerie bloque ce boîtier ou son compte",
+  "detail.mail-refused": "le serveur de messagerie a refusé le dernier envoi",
   "detail.mail-busy": "le serveur de messagerie limite les envois pour le moment",
   "detail.mail-relay": "le serveur de messagerie ne transmet pas vers ce domaine",
   "detail.mail-expired": "son lien ou son code a expiré avant l'envoi",
@@ -99,6 +100,8 @@ export const mailOAuth: Translation<typeof english> = {
   "mail.remedy.throttled":
     "Vérifiez l'espace, la licence et le droit d'envoi de la boîte. Les e-mails partiront à la fin du blocage.",
   "mail.remedy.blocked": "Demandez à l'administrateur de la messagerie de les autoriser.",
+  "mail.remedy.refused":
+    "Lisez la réponse du serveur, puis faites un essai vers une adresse valide. Les e-mails en attente sont conservés.",
   "mail.remedy.busy":
     "Les e-mails en attente partiront automatiquement. L'administrateur de la messagerie peut parfois relever la limite.",
   "mail.remedy.relay": "Indiquez un compte, ou faites autoriser le relais pour l'adresse du boîtier.",

@@ -165,9 +165,12 @@ test("a permanent SMTP error about the box's own account loses no mail", async (
   };
   for (const [response, problem] of Object.entries(replies)) {
     server.refusesRecipients = response;
-    assert.deepEqual(await mailer.attempt(letter), { problem, told: response, isFinal: false });
+    const failure = await mailer.attempt(letter);
+    assert.deepEqual([failure?.problem, failure?.told, failure?.isFinal], [problem, response, false]);
     assert.deepEqual(findings(), ["needs mail-stuck"]);
   }
+  server.refusesRecipients = "";
+  await mailer.attempt(letter);
   server.refusesRecipients = "550 5.1.1 no such mailbox";
   assert.deepEqual([(await mailer.attempt(letter))?.isFinal, findings()], [true, []]);
   server.refusesRecipients = "452 4.2.2 this mailbox is full";

@@ -1,99 +1,12 @@
 // Tests the mail queue against servers that limit their senders, under a clock that the test moves.
 import assert from "node:assert/strict";
-import { createSecretKey, randomBytes } from "node:crypto";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { type TestContext, test } from "node:test";
-import { defaultConfig } from "../../../../config/index.ts";
-import type { Core } from "../../../../daemon/core.ts";
+import { test } from "node:test";
 import { dayMs, hourMs, minuteMs } from "../../../../daemon/domain/time-units.ts";
-import { checkMail } from "../../../../daemon/features/diagnosis/findings/mail.ts";
-import { createLog } from "../../../../daemon/runtime/log.ts";
-import { Mailer } from "../../../../daemon/runtime/mail/outgoing-mail-queue.ts";
-import type { Mail } from "../../../../daemon/runtime/mail/smtp.ts";
-import { systemRandom as random } from "../../../../daemon/runtime/random.ts";
-import { createSealing } from "../../../../daemon/runtime/text-encryption.ts";
-import { ManualClock, testStart } from "../../../fakes/clock.ts";
-import { mailSettings, noTokens } from "../../../fakes/mail-settings.ts";
-import { partial } from "../../../fakes/partial.ts";
-import { type SmtpStep, startSmtpServer } from "../../../fakes/smtp-server.ts";
+import { testStart } from "../../../fakes/clock.ts";
+import type { SmtpStep } from "../../../fakes/smtp-server.ts";
+import { listNames, mailTo, type Rule, sendBulk, startSite } from "./mail-site.ts";
 
-type Rule = (step: SmtpStep, to: string, elapsedMs: number) => string | false;
-
-const secrets = createSealing(createSecretKey(randomBytes(32)), random);
-const log = createLog({ level: "error", sink: { write: () => undefined } });
 const dailyLimit = "550 5.7.1 Daily SMTP relay limit exceeded for customer.";
-const mailTo = (name: string): Mail => ({
-  to: `${name}@school.example`,
-  subject: "Your link",
-  text: "Here.",
-  language: "en",
-});
-const listNames = (count: number, prefix = "pupil"): string[] =>
-  Array.from({ length: count }, (_, n) => `${prefix}${n}`);
-
-async function startSite(t: TestContext, rule: Rule) {
-  const clock = new ManualClock();
-  const counts = { signIns: 0, refusals: 0 };
-  const refuse = (step: SmtpStep, to: string): string | undefined => {
-    const reply = rule(step, to, clock.monotonic());
-    if (step === "AUTH") counts.signIns++;
-    if (reply) counts.refusals++;
-    return reply || undefined;
-  };
-  const server = await startSmtpServer({ account: "print:secret", refuse });
-  const config = { ...defaultConfig, mail: mailSettings(server.port, { user: "print", password: "secret" }) };
-  const folder = await mkdtemp(join(tmpdir(), "quoin-mail-"));
-  const boxes = new Map<string, Mailer>();
-  t.after(async () => {
-    for (const mailer of boxes.values()) await mailer.close();
-    await server[Symbol.asyncDispose]();
-    await rm(folder, { recursive: true, force: true });
-  });
-  /** Starts a box's queue, or restarts it. */
-  const start = async (box = "first"): Promise<Mailer> => {
-    await boxes.get(box)?.close();
-    const mailer = new Mailer({
-      directory: join(folder, box),
-      config,
-      secrets,
-      clock,
-      random,
-      log,
-      tokens: noTokens,
-    });
-    boxes.set(box, mailer);
-    return mailer;
-  };
-  const settle = async (): Promise<void> => {
-    for (const mailer of boxes.values()) await mailer.sendDue();
-  };
-  const pass = async (ms: number, stepMs = ms): Promise<void> => {
-    await settle();
-    for (let left = ms; left > 0; left -= stepMs) {
-      clock.advance(stepMs);
-      await settle();
-    }
-  };
-  const listFindings = (mailer: Mailer): string[] => {
-    const core = partial<Core>({
-      mailer,
-      config,
-      clock,
-      zone: "UTC",
-      mailbox: partial({ state: () => undefined }),
-    });
-    return Array.from(checkMail(core, "en"), ({ level, code }) => `${level} ${code}`);
-  };
-  const listArrived = (): string[] => server.mails.map(({ to }) => to.join().replace(/@.*/, ""));
-  return { server, counts, start, settle, pass, listFindings, listArrived, mailer: await start() };
-}
-
-async function sendBulk(mailer: Mailer, names: readonly string[]): Promise<void> {
-  await Promise.all(names.map((name) => mailer.send(mailTo(name), { priority: "bulk" })));
-  await mailer.sendDue();
-}
 
 function limitPerMinute(limit: number): Rule {
   const begun: number[] = [];
@@ -106,8 +19,9 @@ function limitPerMinute(limit: number): Rule {
   };
 }
 
-test("800 links through a server that takes 30 a minute each arrive once, and an alarm passes them", async (t) => {
-  const { mailer, pass, settle, counts, listArrived, listFindings } = await startSite(t, limitPerMinute(30));
+test("800 links through a server that takes 30 a minute each arrive once, and an alarm passes them", async () => {
+  await using site = await startSite(limitPerMinute(30));
+  const { mailer, pass, settle, counts, listArrived, listFindings } = site;
   await sendBulk(mailer, listNames(800));
   const { waiting, doneAt, pause } = mailer.outlook();
   assert.deepEqual([waiting, doneAt, pause?.until], [770, testStart + 30 * minuteMs, testStart + minuteMs]);
@@ -119,29 +33,32 @@ test("800 links through a server that takes 30 a minute each arrive once, and an
   await pass(27 * minuteMs, 750);
   assert.deepEqual(listArrived().toSorted(), [...listNames(800), "technician"].toSorted());
   assert.deepEqual([mailer.pending(), listFindings(mailer)], [[], []]);
-  assert.ok(counts.refusals <= 4 && counts.signIns <= 5, JSON.stringify(counts));
+  // A refusal on a kept connection is repeated on a new one.
+  assert.ok(counts.refusals <= 2 * 4 && counts.signIns <= 5 + 4, JSON.stringify(counts));
 });
 
-test("three boxes that share an account deliver everything once, although one restarts", async (t) => {
-  const { start, pass, counts, listArrived } = await startSite(t, limitPerMinute(10));
+test("three boxes that share an account deliver everything once, although one restarts", async () => {
+  await using site = await startSite(limitPerMinute(10));
+  const { start, pass, counts, listArrived } = site;
   const boxes = ["a", "b", "c"];
   for (const box of boxes) await sendBulk(await start(box), listNames(30, box));
   await pass(3 * minuteMs, 1_000);
   await start("b");
   await pass(37 * minuteMs, 1_000);
   assert.deepEqual(listArrived().toSorted(), boxes.flatMap((box) => listNames(30, box)).toSorted());
-  assert.ok(counts.refusals < 45, `${counts.refusals} refusals`);
+  assert.ok(counts.refusals < 2 * 45, `${counts.refusals} refusals`);
 });
 
-test("a limit that lasts for days loses no mail, and a code that expired meanwhile is not sent", async (t) => {
-  const site = await startSite(t, (step, _to, now) => step === "END" && now < 3 * dayMs && dailyLimit);
+test("a limit that lasts for days loses no mail, and a code that expired meanwhile is not sent", async () => {
+  await using site = await startSite((step, _to, now) => step === "END" && now < 3 * dayMs && dailyLimit);
   await sendBulk(site.mailer, listNames(3));
   assert.deepEqual([site.counts.refusals, site.mailer.outlook().doneAt], [1, testStart + dayMs]);
   assert.deepEqual(site.listFindings(site.mailer), ["needs mail-stuck", "advice mail-queue"]);
   await site.mailer.send(mailTo("newcomer"), { priority: "awaited", expiresAt: testStart + 30 * minuteMs });
   await site.mailer.send(mailTo("visitor"), { forgetAt: testStart + 30 * minuteMs });
   await site.pass(hourMs, minuteMs);
-  assert.ok(site.counts.refusals <= 11, `${site.counts.refusals} refusals`);
+  // Each of the five mails is tried at growing intervals, of ten minutes in the end.
+  assert.ok(site.counts.refusals <= 3 * 9 + 2 * 6, `${site.counts.refusals} refusals`);
   const mailer = await site.start();
   await site.pass(3 * dayMs, 2 * hourMs);
   await mailer.retry();
@@ -157,7 +74,7 @@ const refusalsOfSender: readonly (readonly [SmtpStep, string, string])[] = [
   ["AUTH", "454 4.7.0 Too many login attempts, please try again later.", "busy"],
   ["MAIL", "451 Réessayez plus tard", "busy"],
   ["END", "432 4.3.2 Concurrent connections limit exceeded.", "busy"],
-  ["RCPT", "450 4.2.1 Peak SMTP relay limit exceeded for customer.", "busy"],
+  ["RCPT", "450 4.7.1 Error: too many recipients from 192.0.2.7", "busy"],
   ["RCPT", "550-5.7.1 Daily SMTP relay\r\n550 5.7.1 limit exceeded for customer.", "quota"],
   ["END", "554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException", "quota"],
   ["END", "554 5.2.2 mailbox full; STOREDRV.Submission.Exception:QuotaExceededException", "sender-full"],
@@ -165,29 +82,39 @@ const refusalsOfSender: readonly (readonly [SmtpStep, string, string])[] = [
   ["RCPT", "550 5.2.255 Sender throttled due to continuous invalid recipients errors.", "throttled"],
   ["RCPT", "553 5.7.1 <print@school.example>: Sender address rejected: not owned by user", "sender"],
   ["RCPT", "554 5.7.1 <unknown[192.0.2.7]>: Client host rejected: Access denied", "blocked"],
+  ["GREETING", "554 Heute nicht", "blocked"],
+  ["EHLO", "550 Heute nicht", "blocked"],
+  ["MAIL", "550 Heute nicht", "sender"],
+  ["RCPT", "550 5.7.606 Access denied, banned sending IP [192.0.2.1]", "refused"],
+  ["RCPT", "550 SMTP AUTH is required", "refused"],
+  ["RCPT", "554 5.7.1 Relay access denied", "relay"],
+  ["DATA", "554 Heute nicht", "refused"],
+  ["END", "550 5.7.26 Heute nicht", "refused"],
 ];
 for (const [refusedStep, reply, problem] of refusalsOfSender)
-  test(`${JSON.stringify(reply)} pauses all mail, until a test mail is accepted`, async (t) => {
+  test(`${JSON.stringify(reply)} at ${refusedStep} pauses all mail, until a test mail is accepted`, async () => {
     let isRepaired = false;
-    const site = await startSite(t, (step) => step === refusedStep && !isRepaired && reply);
-    await sendBulk(site.mailer, listNames(2));
+    await using site = await startSite((step) => step === refusedStep && !isRepaired && reply);
+    await sendBulk(site.mailer, listNames(8));
+    assert.ok(site.counts.refusals <= 5, `${site.counts.refusals} refusals`);
+    assert.equal(site.mailer.outlook().pause?.failure.problem, problem);
     const scan = await site.mailer.sendUnstored(mailTo("scan"), { id: "1", tries: 0 });
-    assert.deepEqual([scan?.problem, scan?.isFinal, site.counts.refusals], [problem, false, 1]);
+    assert.deepEqual([scan?.problem, scan?.isFinal], [problem, false]);
     assert.equal((await site.mailer.attempt(mailTo("test")))?.problem, problem);
     isRepaired = true;
     await site.mailer.attempt(mailTo("test"));
     await site.settle();
-    assert.deepEqual(site.listArrived().toSorted(), [...listNames(2), "test"]);
+    assert.deepEqual(site.listArrived().toSorted(), [...listNames(8), "test"]);
   });
 
-test("the refusal of a recipient holds up no other mail, and costs no sign-in", async (t) => {
+test("the refusal of a recipient holds up no other mail, and costs no sign-in", async () => {
   const replies: Record<string, string> = {
     full: "554 5.2.2 mailbox full",
     unknown: "550 5.1.1 <daily.limit@school.example>: Recipient address rejected",
     popular: "450 4.2.1 The user you are trying to contact is receiving mail too quickly.",
-    outside: "554 5.7.1 Relay access denied",
+    mistyped: "550 Unrouteable address",
   };
-  const site = await startSite(t, (_step, to) => replies[to.replace(/@.*/, "")] ?? false);
+  await using site = await startSite((_step, to) => replies[to.replace(/@.*/, "")] ?? false);
   for (const name of [...Object.keys(replies), "ann"]) await sendBulk(site.mailer, [name]);
   assert.deepEqual([site.listArrived(), site.counts.signIns], [["ann"], 1]);
   assert.deepEqual(
@@ -196,17 +123,18 @@ test("the refusal of a recipient holds up no other mail, and costs no sign-in", 
   );
 });
 
-test("a server that puts every mail off without a reason is paused after five", async (t) => {
-  const site = await startSite(t, (step, _to, now) => step === "END" && now < minuteMs && "451 4.3.0 later");
+test("a server that puts every mail off without a reason is paused after five", async () => {
+  await using site = await startSite(
+    (step, _to, now) => step === "END" && now < minuteMs && "451 4.3.0 later",
+  );
   await sendBulk(site.mailer, listNames(8));
   assert.equal(site.counts.refusals, 5);
   await site.pass(minuteMs);
   assert.equal(site.listArrived().length, 8);
 });
 
-test("one mail whose refusal sounds like the sender's does not block the queue, and ends after 30 days", async (t) => {
-  const site = await startSite(
-    t,
+test("one mail whose refusal sounds like the sender's does not block the queue, and ends after 30 days", async () => {
+  await using site = await startSite(
     (_step, to) => to.startsWith("list") && "554 5.7.1 Sender address rejected",
   );
   await site.mailer.send(mailTo("list"), { priority: "awaited" });
@@ -217,9 +145,8 @@ test("one mail whose refusal sounds like the sender's does not block the queue, 
   assert.deepEqual([site.mailer.outlook().waiting, site.mailer.pending().length], [0, 1]);
 });
 
-test("ten mails whose refusals sound like the sender's do not slow a bulk down for good", async (t) => {
-  const site = await startSite(
-    t,
+test("ten mails whose refusals sound like the sender's do not slow a bulk down for good", async () => {
+  await using site = await startSite(
     (_step, to) => to.startsWith("list") && "554 5.7.1 Sender address rejected",
   );
   await sendBulk(site.mailer, listNames(10, "list"));
@@ -229,18 +156,17 @@ test("ten mails whose refusals sound like the sender's do not slow a bulk down f
   assert.equal(site.listArrived().length, 200);
 });
 
-test("a connection that the server ends between two mails is replaced at once", async (t) => {
+test("a connection that the server ends between two mails is replaced at once", async () => {
   let begun = 0;
-  const site = await startSite(
-    t,
+  await using site = await startSite(
     (step) => step === "MAIL" && ++begun % 3 === 0 && "421 too many messages in this connection",
   );
   await sendBulk(site.mailer, listNames(5));
   assert.deepEqual([site.listArrived().toSorted(), site.counts.signIns], [listNames(5), 3]);
 });
 
-test("a mail whose answer is lost is repeated once, and then listed as unconfirmed", async (t) => {
-  const site = await startSite(t, () => false);
+test("a mail whose answer is lost is repeated once, and then listed as unconfirmed", async () => {
+  await using site = await startSite(() => false);
   site.server.dropsAnswers = true;
   await site.mailer.send(mailTo("ann"));
   await site.pass(5 * hourMs, hourMs);
@@ -250,14 +176,17 @@ test("a mail whose answer is lost is repeated once, and then listed as unconfirm
   );
 });
 
-test("a test mail fails if the password no longer works, although the kept connection does", async (t) => {
+test("a test mail fails if the password no longer works, although the kept connection does", async () => {
   let signIns = 0;
-  const site = await startSite(t, (step) => step === "AUTH" && ++signIns > 1 && "535 5.7.8 wrong password");
+  await using site = await startSite(
+    (step) => step === "AUTH" && ++signIns > 1 && "535 5.7.8 wrong password",
+  );
   await sendBulk(site.mailer, ["ann"]);
   assert.equal((await site.mailer.attempt(mailTo("test")))?.problem, "sign-in");
 });
 
-test("the only server's refusal to relay a scan is final", async (t) => {
-  const { mailer } = await startSite(t, (step) => step === "RCPT" && "554 5.7.1 Relay access denied");
-  assert.equal((await mailer.sendUnstored(mailTo("scan"), { id: "1", tries: 0 }))?.isFinal, true);
+test("a refusal to relay a scan is not final, since the server's policy can change", async () => {
+  await using site = await startSite((step) => step === "RCPT" && "554 5.7.1 Relay access denied");
+  const failure = await site.mailer.sendUnstored(mailTo("scan"), { id: "1", tries: 0 });
+  assert.deepEqual([failure?.isFinal, site.listFindings(site.mailer)], [false, ["needs mail-stuck"]]);
 });
