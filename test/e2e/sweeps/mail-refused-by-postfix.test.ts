@@ -11,8 +11,10 @@ import { startHallInOwnProcess } from "../hall.ts";
 
 const skip = needs("root") || needsPackages(["postfix"]);
 const words = "Der Briefkasten macht heute Ferien";
-const refuseAt = (stage: string, codes: string): string =>
-  `smtpd_${stage}_restrictions = check_client_access static:{${codes} ${words}}`;
+function refuseAt(stage: string, codes: string): string {
+  const subject = stage.endsWith("data") ? "recipient" : stage;
+  return `smtpd_${stage}_restrictions = check_${subject}_access static:{${codes} ${words}}`;
+}
 const atOnce = "smtpd_delay_reject = no\n";
 const outages = {
   "the greeting": atOnce + refuseAt("client", "554 5.3.0"),
@@ -38,14 +40,14 @@ test("every link arrives once after Postfix has refused it at any stage", {
   const { box } = await startHallInOwnProcess(t, {
     box: { config: `${hallConfig}mail: { ${mail}, anomalies: [] }\n` },
   });
-  const logins = Array.from({ length: 8 }, (_, n) => `pupil${n}`);
-  const addresses = logins.map((login) => `${login}@school.example`);
-  for (const login of logins)
-    await box.client.call("POST /api/v1/users", { body: { login, email: `${login}@school.example` } });
   const readStatus = () => box.client.call("GET /api/v1/mail", {});
   const sendTest = () => box.client.call("POST /api/v1/mail/trial", { body: { to: "desk@school.example" } });
 
   for (const [stage, settings] of Object.entries(outages)) {
+    const logins = Array.from({ length: 8 }, (_, n) => `pupil${inbox.mails.length}-${n}`);
+    const addresses = logins.map((login) => `${login}@school.example`);
+    for (const login of logins)
+      await box.client.call("POST /api/v1/users", { body: { login, email: `${login}@school.example` } });
     const before = inbox.mails.length;
     {
       await using _refusing = await start(settings);
@@ -66,8 +68,5 @@ test("every link arrives once after Postfix has refused it at any stage", {
     assert.deepEqual(arrived.toSorted(), ["desk@school.example", ...addresses], stage);
     const { servers, mails } = await readStatus();
     assert.deepEqual([servers[0]?.works, mails], [true, []], stage);
-    // A test mail ends the kept connection, whose process would outlive this Postfix.
-    await sendTest();
-    await until("the second test mail", async () => inbox.mails.length >= before + 10 || undefined);
   }
 });
