@@ -50,7 +50,7 @@ const entries = {
     .meta({
       what: "The client certificate that the box shows at a sip2s:// address; empty: none.",
       mustBe: "a certificate and its private key as PEM, without a passphrase",
-      example: '""',
+      example: '"-----BEGIN CERTIFICATE----- … -----END PRIVATE KEY-----"',
       secret: "voters",
     }),
   stopLost: booleanSetting(true, "Whether a card that is reported lost stops printing."),

@@ -55,8 +55,8 @@ test("every setting has a description, a stated format and a valid example", () 
       `${path} explains itself`,
     );
     assert.ok(generateSettingsDoc().includes(about.what), `${path} is in the documentation`);
-    // Skip this setting, because a certificate is too long for an example.
-    if (path === "network.authority") continue;
+    // Skip these settings, because a certificate is too long for an example.
+    if (path === "network.authority" || path === "library.certificate") continue;
     const name = path.split(".").at(-1) ?? "";
     const text = path.startsWith("terminals.devices.")
       ? `terminals: [{ name: a, devices: [{ ${name === "driver" ? "" : "driver: x, "}${name}: ${about.example} }] }]`

@@ -51,13 +51,16 @@ export function CardFields({ card }: { readonly card: Fields<typeof noCard> }) {
   );
 }
 
+/** The result stands below a form that may fill the window. */
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: "center" });
+
 export function TrialResult({ service }: { readonly service: ServiceView | undefined }) {
   if (!service?.test) return null;
-  if (!service.test.passed) return <ErrorAlert>{service.test.sentence}</ErrorAlert>;
+  const { passed, sentence } = service.test;
   return (
-    <div role="status">
-      <Text fw={600}>{service.test.sentence}</Text>
-      <Facts facts={service.read?.map(({ label, text }) => [label, text]) ?? []} />
+    <div ref={reveal} role={passed ? "status" : undefined}>
+      {passed ? <Text fw={600}>{sentence}</Text> : <ErrorAlert>{sentence}</ErrorAlert>}
+      {service.read && <Facts facts={service.read.map(({ label, text }) => [label, text])} />}
     </div>
   );
 }

@@ -46,7 +46,7 @@ export const services: Translation<typeof english> = {
     "Le système refuse la carte d'essai. Vérifiez son numéro, son PIN et le code de l'institution.",
   "patrons.card.any-pin":
     "Tout PIN ouvre la carte d'essai : le boîtier la refuse. Faites activer le contrôle des PIN.",
-  "patrons.unsent": "Non transmis",
+  "patrons.unsent": "Aucune donnée",
   "patrons.no-expiry": "Non transmise. « Refuser les cartes expirées » est sans effet sur cette carte.",
   "patrons.no-blocks": "Aucun",
   "patrons.no-accents": "Inconnu : aucun accent sur cette carte",
