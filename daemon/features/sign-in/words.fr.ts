@@ -66,11 +66,10 @@ export const signIn: Translation<typeof english> = {
   "cli.option.library-location": "code d'emplacement de ce compte, s'il en faut un",
   "cli.option.library-certificate": "fichier PEM contenant un certificat client et sa clé",
   "cli.option.library-card": "numéro d'une carte à essayer ; son PIN est demandé",
-  "cli.library.pin": "PIN de la carte : ",
   "cli.library.read": "{label} : {text}",
   "cli.option.library-blocks": "ce qui empêche d'imprimer : lost,expired,barred,overdue,owing ou none",
   "cli.option.library-grace": "durée de validité d'un PIN pendant une panne, par exemple 2j",
-  "cli.library.set": "Enregistré. Essayez avec : quoin library test --card NUMÉRO",
+  "cli.library.set": "Enregistré. Essayez avec : quoin library test --card <numéro>",
   "cli.library.removed": "La connexion par carte de bibliothèque est arrêtée. Comptes et crédits restent.",
   "refused.directory-away": "Votre annuaire ne répond pas. Utilisez votre carte à l'imprimante.",
   "refused.directory-locked":

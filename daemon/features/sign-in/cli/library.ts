@@ -68,7 +68,7 @@ export const libraryCommand = noun("library", [
     options: { card: text("cli.option.library-card") },
     async run(context, { card: barcode }) {
       const body = barcode
-        ? { card: { barcode, pin: await promptLine(context, context.say("cli.library.pin")) } }
+        ? { card: { barcode, pin: await promptLine(context, `${context.say("patrons.pin")}: `) } }
         : {};
       const params = { name: "library" } as const;
       const value = await context.client.call("POST /api/v1/services/{name}/test", { params, body });
