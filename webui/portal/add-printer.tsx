@@ -126,6 +126,6 @@ function SharedDeviceInstructions({ queues }: { readonly queues: readonly Queue[
 const managedDeviceFiles = [
   { key: "adding.fleet.apple", file: "quoin.mobileconfig" },
   { key: "adding.fleet.chromeos", file: "chromeos.json" },
-  { key: "adding.fleet.intune", file: "intune.ps1" },
-  { key: "adding.fleet.windows", file: "group-policy.ps1" },
+  { key: "adding.fleet.windows", file: "install.ps1" },
+  { key: "adding.fleet.intune", file: "detect.ps1" },
 ] as const;

@@ -2,6 +2,7 @@
 // no sign-in, because a device opens them from a QR code shown on another screen. That is safe: the URL of a
 // user's personal installer contains a token, and whoever has that token can already print as that user.
 import { createHash } from "node:crypto";
+import { isIP } from "node:net";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { defined } from "../../domain/defined.ts";
 import type { QueueName } from "../../domain/ids.ts";
@@ -14,10 +15,10 @@ import { type Authority, buildPrinterProfile } from "../network/index.ts";
 import { buildPersonalUri } from "./addresses.ts";
 import { buildChromeosPolicy } from "./installers/chromeos-policy.ts";
 import {
-  buildPowershellScript,
+  buildDetectionScript,
+  buildInstallationScript,
   buildRemovalScript,
-  type DeploymentTool,
-  deploymentTools,
+  type WindowsScript,
 } from "./installers/powershell-script.ts";
 import { buildShellScript, toCupsName } from "./installers/shell-script.ts";
 import type { PrintersContext } from "./service.ts";
@@ -28,6 +29,7 @@ interface InstalledQueue {
   readonly uri: string;
   /** 64 hexadecimal digits that identify the installed printer. */
   readonly hex: string;
+  readonly isPersonal?: true;
   /**
    * Certificate of the box's own certificate authority, if it uses one. With it, a managed device shows no
    * trust prompt.
@@ -40,7 +42,7 @@ interface InstalledQueue {
 
 interface InstallerFile {
   readonly type: string;
-  readonly of: (installed: InstalledQueue) => string;
+  readonly of: (installed: InstalledQueue, context: PrintersContext) => string;
 }
 
 const toScriptOptions = ({ name, uri, language, defaults }: InstalledQueue) => ({
@@ -49,22 +51,46 @@ const toScriptOptions = ({ name, uri, language, defaults }: InstalledQueue) => (
   ...defined({ sides: defaults?.sides }),
   sentences: {
     added: fill(language, "adding.script.added", { name }),
-    taken: fill(language, "adding.script.taken", { name }),
     missing: say(language, "adding.script.missing"),
   },
 });
 
-const declareWindowsScript = (build: typeof buildPowershellScript, tool?: DeploymentTool): InstallerFile => ({
+/** Returns the box's own authority, unless the certificate of another one covers the host of `uri`. */
+const findAuthorityFor = ({ certificates }: PrintersContext, uri: string): Authority | undefined =>
+  certificates.hasExternalCertificate(URL.parse(uri)?.hostname ?? "") ? undefined : certificates.authority();
+
+const declareWindowsScript = (
+  build: (script: WindowsScript) => string,
+  isUnattended = true,
+): InstallerFile => ({
   type: "text/plain; charset=utf-8",
-  of: (installed) => build({ ...toScriptOptions(installed), certificate: installed.authority?.der, tool }),
+  of: ({ name, uri, hex, isPersonal, language }, context) =>
+    build({
+      name,
+      uri,
+      ...(isPersonal && { addressId: hex.slice(0, 8) }),
+      certificate: findAuthorityFor(context, uri)?.der,
+      isUnattended,
+      sentences: {
+        added: fill(language, "adding.script.added", { name: "{0}" }),
+        away: fill(language, "adding.script.away", { name: "{0}" }),
+        missing: say(language, "adding.script.missing"),
+      },
+    }),
 });
 
-const deploymentScripts: Readonly<Record<string, InstallerFile>> = Object.fromEntries(
-  deploymentTools.flatMap((tool) => [
-    [`${tool}.ps1`, declareWindowsScript(buildPowershellScript, tool)],
-    [`${tool}-remove.ps1`, declareWindowsScript(buildRemovalScript, tool)],
-  ]),
-);
+const installation = declareWindowsScript(buildInstallationScript);
+const removal = declareWindowsScript(buildRemovalScript);
+const deploymentScripts: Readonly<Record<string, InstallerFile>> = {
+  "detect.ps1": declareWindowsScript(buildDetectionScript),
+  "install.ps1": installation,
+  "remove.ps1": removal,
+  // Released names of the same scripts.
+  "intune.ps1": installation,
+  "intune-remove.ps1": removal,
+  "group-policy.ps1": installation,
+  "group-policy-remove.ps1": removal,
+};
 
 const buildAppleProfile = ({ name, uri, hex, authority, system }: InstalledQueue, shownName = name): string =>
   buildPrinterProfile({ name: shownName, cupsName: toCupsName(name), uri, hex }, system, authority);
@@ -78,7 +104,7 @@ function appleSystemOf({ query }: FastifyRequest): InstalledQueue["system"] {
 /** Install scripts for a single computer. */
 const scripts: Readonly<Record<string, InstallerFile>> = {
   "quoin.sh": { type: "application/x-sh", of: (installed) => buildShellScript(toScriptOptions(installed)) },
-  "quoin.ps1": declareWindowsScript(buildPowershellScript),
+  "quoin.ps1": declareWindowsScript(buildInstallationScript, false),
 };
 const personalInstallers: typeof scripts = {
   ...scripts,
@@ -94,7 +120,10 @@ const personalInstallers: typeof scripts = {
 /** Installers of a shared queue, including files for fleet-management tools. */
 const sharedInstallers: typeof scripts = {
   ...scripts,
-  "quoin.mobileconfig": { type: "application/x-apple-aspen-config", of: buildAppleProfile },
+  "quoin.mobileconfig": {
+    type: "application/x-apple-aspen-config",
+    of: (installed) => buildAppleProfile(installed),
+  },
   "chromeos.json": {
     type: "application/json",
     of: ({ name, uri, hex, authority }) =>
@@ -130,16 +159,17 @@ export function addInstallers(
       const hex = Buffer.from(hash, "base64url").toString("hex");
       const name = personalQueueName(queue, user.login);
       const defaults = context.accounting.query({ name: "queue", queue: queue as QueueName })?.defaults;
-      const text = installer.of({
+      const installed: InstalledQueue = {
         name,
         uri,
         hex,
+        isPersonal: true,
         defaults,
         authority: findOwnAuthority(context),
         language: languageFor(request),
         system: appleSystemOf(request),
-      });
-      return reply.type(installer.type).headers(downloadHeaders(file)).send(text);
+      };
+      return reply.type(installer.type).headers(downloadHeaders(file)).send(installer.of(installed, context));
     },
   );
 
@@ -149,13 +179,13 @@ export function addInstallers(
     const installer = Object.hasOwn(sharedInstallers, file) ? sharedInstallers[file] : undefined;
     if (!queue || !installer) return reply.callNotFound();
     const shared = describeSharedQueue(context, queue);
-    const text = installer.of({
+    const installed = {
       ...shared,
       uri: withReachableHost(request, shared.uri, context.certificates.publicName),
       language: languageFor(request),
       system: appleSystemOf(request),
-    });
-    return reply.type(installer.type).headers(downloadHeaders(file)).send(text);
+    };
+    return reply.type(installer.type).headers(downloadHeaders(file)).send(installer.of(installed, context));
   });
 }
 
@@ -174,14 +204,25 @@ export function buildDeploymentScripts(
   queue: Queue,
   language: Language,
   host = context.certificates.publicName,
-): { uri: string; scripts: { file: string; text: string }[] } {
+) {
   const shared = describeSharedQueue(context, queue);
   const uri = host === undefined ? shared.uri : withReachableHost({ hostname: host }, shared.uri);
   const installed = { ...shared, uri, language, system: undefined };
   return {
     uri,
-    scripts: Object.entries(deploymentScripts).map(([file, { of }]) => ({ file, text: of(installed) })),
+    scripts: Object.entries(deploymentScripts).map(([file, { of }]) => ({
+      file,
+      text: of(installed, context),
+    })),
+    ...defined({ lacks: findLackForReplacement(context, uri, host) }),
   };
+}
+
+/** A restored backup brings the box's authority along, but a box that replaces one of a cluster makes its own. */
+function findLackForReplacement(context: PrintersContext, uri: string, host: string | undefined) {
+  if (host === undefined || isIP(host) !== 0 || /^quoin-.*\.local$/.test(host)) return "name" as const;
+  const boxes = context.accounting.query({ name: "boxes" }).filter(({ removed }) => !removed);
+  return boxes.length > 1 && findAuthorityFor(context, uri) ? ("certificate" as const) : undefined;
 }
 
 const downloadHeaders = (file: string) => ({

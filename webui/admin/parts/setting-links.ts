@@ -29,6 +29,8 @@ export const settingLinks = {
   "detail.other-port": settingUrl("printers.ports"),
   "source.problem.cloud-untrusted": settingUrl("network.authority"),
   "admin.certificate.names.none": settingUrl("names"),
+  "deploy.lacks.name": settingUrl("names"),
+  "deploy.lacks.certificate": "/admin/certificate",
   "admin.scanner.ftp.off": settingUrl("scans.ftp"),
   "panel.problem.no-port": settingUrl("listen.ldaps"),
   "panel.problem.port-closed": settingUrl("listen.ldaps"),

@@ -1,19 +1,23 @@
 // Offers the scripts with which Intune or Group Policy adds a queue to Windows computers, and removes it.
 import type { QueueView } from "../../../daemon/features/printers/routes/queues.ts";
-import { Button, Group, Stack, Text, Title } from "@mantine/core";
+import { Alert, Button, Group, Stack, Text, Title } from "@mantine/core";
 import { IconDownload } from "@tabler/icons-react";
 import { useState } from "react";
+import { HelpLink } from "../../shared/help.tsx";
+import { useApi } from "../../shared/queries.ts";
 import { SelectField } from "../../shared/select-field.tsx";
 import { useWords } from "../../shared/words.tsx";
+import { Allowed } from "../parts/permissions.tsx";
+import { SettingLink } from "../parts/setting-link.tsx";
 
 const tools = ["intune", "group-policy"] as const;
+const scripts = ["detect", "install", "remove"] as const;
 
 export function WindowsComputers({ queues }: { readonly queues: readonly QueueView[] }) {
   const { say } = useWords();
   const [chosen, choose] = useState<string>();
   const queue = queues.find((each) => (chosen ? each.name === chosen : each.default)) ?? queues[0];
   if (!queue) return <Text>{say("admin.queues.none")}</Text>;
-  const folder = `/add/${encodeURIComponent(queue.name)}`;
   return (
     <Stack gap="lg">
       <Text>{say("deploy.what")}</Text>
@@ -25,27 +29,45 @@ export function WindowsComputers({ queues }: { readonly queues: readonly QueueVi
           change={choose}
         />
       )}
+      <Allowed to="equipment.change">
+        <ReplacementWarning queue={queue.name} />
+      </Allowed>
+      <Group gap="sm">
+        {scripts.map((script) => (
+          <Button
+            key={script}
+            component="a"
+            href={`/add/${queue.name}/${script}.ps1`}
+            download
+            variant="default"
+            leftSection={<IconDownload aria-hidden />}
+          >
+            {say(`deploy.${script}`)}
+          </Button>
+        ))}
+      </Group>
       {tools.map((tool) => (
-        <Stack key={tool} component="section" gap="xs" aria-label={say(`deploy.${tool}`)}>
+        <Stack key={tool} gap="xs">
           <Title order={3} size="h5">
             {say(`deploy.${tool}`)}
           </Title>
           <Text>{say(`deploy.${tool}.how`)}</Text>
-          <Group gap="sm">
-            <ScriptLink href={`${folder}/${tool}.ps1`} label={say("deploy.add")} />
-            <ScriptLink href={`${folder}/${tool}-remove.ps1`} label={say("deploy.remove")} />
-          </Group>
         </Stack>
       ))}
+      <HelpLink place="queues#windows" />
       <Text c="dimmed">{say("deploy.untried")}</Text>
     </Stack>
   );
 }
 
-function ScriptLink({ href, label }: { readonly href: string; readonly label: string }) {
+function ReplacementWarning({ queue }: { readonly queue: string }) {
+  const { say } = useWords();
+  const { data } = useApi("GET /api/v1/queues/{queue}/windows-scripts", { params: { queue } });
+  if (!data?.lacks) return null;
   return (
-    <Button component="a" href={href} download variant="default" leftSection={<IconDownload aria-hidden />}>
-      {label}
-    </Button>
+    <Alert color="yellow" role="note">
+      {say(`deploy.lacks.${data.lacks}`)}
+      <SettingLink after={`deploy.lacks.${data.lacks}`} />
+    </Alert>
   );
 }

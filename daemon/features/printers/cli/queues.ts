@@ -98,7 +98,7 @@ export const queueCommands = noun("queue", [
   command("scripts <name> <folder>", {
     options: { host: text("cli.option.scripts-host") },
     async run({ client, say }, { name, folder, host }) {
-      const { uri, scripts } = await client.call("GET /api/v1/queues/{queue}/windows-scripts", {
+      const { uri, scripts, lacks } = await client.call("GET /api/v1/queues/{queue}/windows-scripts", {
         params: { queue: name },
         query: defined({ host }),
       });
@@ -109,7 +109,8 @@ export const queueCommands = noun("queue", [
         throw usageError("cli.usage.scripts-folder", { folder });
       }
       const files = scripts.map(({ file }) => join(folder, file));
-      return { value: { uri, files }, lines: [say("cli.scripts-written", { uri }), files] };
+      const warning = lacks ? [say(`deploy.lacks.${lacks}`)] : [];
+      return { value: { uri, files }, lines: [say("cli.scripts-written", { uri }), files, ...warning] };
     },
   }),
   command("token <login> <queue>", {

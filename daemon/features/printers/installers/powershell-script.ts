@@ -1,5 +1,9 @@
-// Builds the PowerShell scripts that add a print queue to Windows and remove it: by hand, by Intune or by Group Policy.
-import type { PrinterScript } from "./shell-script.ts";
+// Builds the PowerShell scripts that detect, add and remove a print queue on Windows, run by a person, by Intune or
+// by Group Policy. They are written for Windows PowerShell 5.1.
+import { charsetAndLanguage, group, keyword, uri } from "../../../ipp-protocol/build.ts";
+import { encode } from "../../../ipp-protocol/encode.ts";
+import { tags } from "../../../ipp-protocol/message.ts";
+import { operations } from "../../../ipp-protocol/codes.ts";
 
 /**
  * Quotes a PowerShell string. Typographic quotes are escaped too, because PowerShell treats them as plain
@@ -8,29 +12,19 @@ import type { PrinterScript } from "./shell-script.ts";
 export const quotePowershell = (text: string): string =>
   `'${text.replaceAll(/['‘’‚‛]/g, "$&$&").replaceAll(/\p{Cc}+/gu, " ")}'`;
 
-/**
- * The byte-order mark. Without it, Windows PowerShell reads the script in the computer's legacy code page
- * instead of UTF-8.
- */
-const byteOrderMark = "\uFEFF";
-
-interface WindowsScript extends PrinterScript {
-  /**
-   * The box's CA certificate in DER. It is installed machine-wide because the spooler trusts only the
-   * machine's store.
-   */
+export interface WindowsScript {
+  /** The queue's name, with the login for a personal address. It identifies the printer, whatever its title. */
+  readonly name: string;
+  readonly uri: string;
+  /** Tells a person's addresses apart, without revealing their tokens. */
+  readonly addressId?: string;
+  /** The box's CA certificate in DER. It is installed machine-wide, because the spooler trusts no other store. */
   readonly certificate: Buffer | undefined;
-  /** The tool that runs the script as the system. Absent if a person runs it. */
-  readonly tool?: DeploymentTool | undefined;
+  /** True if Intune or Group Policy runs the script, as SYSTEM. */
+  readonly isUnattended: boolean;
+  /** `{0}` stands for the printer's name. */
+  readonly sentences: Readonly<Record<"added" | "missing" | "away", string>>;
 }
-
-export const deploymentTools = ["intune", "group-policy"] as const;
-export type DeploymentTool = (typeof deploymentTools)[number];
-
-const instructions: Readonly<Record<DeploymentTool, string>> = {
-  intune: "# Intune: a platform script. Logged on credentials: No. Signature check: No. 64-bit host: Yes.\n",
-  "group-policy": "# Group Policy: a startup script of the computer, on the tab PowerShell Scripts.\n",
-};
 
 /**
  * Relaunches the script as administrator, since the certificate and the printer are installed machine-wide.
@@ -42,12 +36,20 @@ if (-not $me.IsInRole([Security.Principal.WindowsBuiltInRole]::Administrator)) {
 }
 `;
 
+/** Relaunches the script in 64 bits, since Intune starts a 32-bit PowerShell by default. */
+const nativeHost = `if ($env:PROCESSOR_ARCHITEW6432) {
+  & "$env:windir\\Sysnative\\WindowsPowerShell\\v1.0\\powershell.exe" -NoProfile -ExecutionPolicy Bypass -File $PSCommandPath @args
+  exit $LASTEXITCODE
+}
+`;
+
 const buildStoreOpening = (
   certificate: Buffer,
+  access = "ReadWrite",
 ): string => `$bytes = [Convert]::FromBase64String(${quotePowershell(certificate.toString("base64"))})
 $authority = New-Object Security.Cryptography.X509Certificates.X509Certificate2 (, $bytes)
 $store = New-Object Security.Cryptography.X509Certificates.X509Store 'Root', 'LocalMachine'
-$store.Open('ReadWrite')`;
+$store.Open('${access}')`;
 
 /**
  * Builds the script lines that add a CA certificate (DER) to the machine's trust store. They remove earlier
@@ -73,60 +75,148 @@ $store.Close()
 `;
 
 /**
- * Finds the installed printer. `Get-Printer -Name` would read the name as a pattern. A printer of that name with a
- * maker's driver is somebody else's, and is never touched.
+ * Builds a script file. Without the byte-order mark, Windows PowerShell reads it in the legacy code page. Errors go
+ * to standard output, where Intune shows them. `Get-Printer -Name` is avoided, since it reads a name as a pattern.
  */
-const buildSearch = ({
-  name,
-  tool,
-}: WindowsScript): string => `${tool ? instructions[tool] : elevation}$ErrorActionPreference = 'Stop'
-$printer = ${quotePowershell(name)}
+function toFile(heading: string, script: WindowsScript, body: string): string {
+  const address = script.uri.replace(/^ipp/, "http");
+  const origin = [...address.split("/", 3), ...(script.addressId ? [script.addressId] : [])].join("/");
+  return `\uFEFF# ${heading}
+${script.isUnattended ? nativeHost : elevation}$ErrorActionPreference = 'Stop'
+$ProgressPreference = 'SilentlyContinue'
+trap { $_.Exception.Message; exit 1 }
+$queue = ${quotePowershell(script.name)}
+$address = ${quotePowershell(address)}
+$origin = ${quotePowershell(`Quoin ${origin}`)}
+$comment = "$origin $queue"
 # The spooler and the network may not be ready when the computer starts.
 function Invoke-WithRetries([scriptblock]$step) {
-  for ($left = ${tool ? 5 : 0}; $left -gt 0; $left--) { try { return & $step } catch { Start-Sleep -Seconds 10 } }
+  for ($left = ${script.isUnattended ? 5 : 0}; $left -gt 0; $left--) { try { return & $step } catch { Start-Sleep -Seconds 10 } }
   & $step
 }
-$installed = Invoke-WithRetries { Get-Printer } | Where-Object { $_.Name -eq $printer }
-$isForeign = $installed.DriverName -and $installed.DriverName -notlike '*IPP*'`;
+# A printer's comment names its box and its queue. If it names no queue, the printer has the queue's name.
+$all = @(Invoke-WithRetries { Get-Printer })
+$own = @($all | Where-Object { $_.Comment -like 'Quoin http*' -and ($_.Comment.Split([char[]]' ', 3) + $_.Name)[2] -eq $queue })
+$current = $own | Where-Object { $_.Comment -in $comment, $origin } | Select-Object -First 1
+${body}`.replaceAll("\n", "\r\n");
+}
 
-const removal = "if ($installed -and -not $isForeign) { Remove-Printer -InputObject $installed }";
-
-const toFile = (script: string): string => byteOrderMark + script.replaceAll("\n", "\r\n");
+/** Builds the function that asks the box for the printer's name. It throws if no box answers with that queue. */
+function buildNameQuery(script: WindowsScript): string {
+  const attributes = [
+    ...charsetAndLanguage("en"),
+    uri("printer-uri", script.uri),
+    keyword("requested-attributes", "printer-info", "printer-firmware-name"),
+  ];
+  const groups = [group(tags.operation, attributes)];
+  const request = encode({ version: [2, 0], code: operations.getPrinterAttributes, requestId: 1, groups });
+  return String.raw`# Sends IPP's Get-Printer-Attributes. Over HTTPS, the box must have a certificate that this computer trusts.
+function Request-Name {
+  $request = [Convert]::FromBase64String('${Buffer.from(request).toString("base64")}')
+  $answer = (Invoke-WebRequest $address -Method Post -ContentType 'application/ipp' -Body $request -UseBasicParsing -MaximumRedirection 0 -TimeoutSec 10).RawContentStream.ToArray()
+  $text = [Text.Encoding]::ASCII.GetString($answer)
+  if ($text -cnotmatch 'printer-firmware-name\x00\x05Quoin') { throw "No such queue at $origin." }
+  $at = [regex]::Match($text, 'printer-info\x00').Index + 14
+  # Windows allows no comma or backslash in a printer's name.
+  $title = ([Text.Encoding]::UTF8.GetString($answer, $at, $answer[$at - 1]) -replace '[\s,\\\p{Cc}]+', ' ').Trim()
+  if ($title -and -not ($all | Where-Object { $_.Name -eq $title -and $_.Name -notin $own.Name })) { return $title }
+  "$title ($queue)".Trim()
+}`;
+}
 
 /**
- * Builds the script that adds the printer. The printer's comment holds the box's address, without a personal token,
- * so that a second run changes nothing unless the box has moved.
+ * Builds the script that says whether the installation has anything to do. A remediation runs only after exit code 1,
+ * and a Win32 app counts as installed only after exit code 0 with some output and no error, so it serves both.
  */
-export function buildPowershellScript(
-  script: WindowsScript & { readonly sentences: { readonly taken: string } },
-): string {
-  const { uri, sentences, certificate } = script;
-  const address = uri.replace(/^ipp/, "http");
-  return toFile(`# Adds a printer of Quoin to this computer. With the word "remove" it takes it away.
-${buildSearch(script)}
-if ($args -contains 'remove') {
-  ${removal}
-  exit 0
+export const buildDetectionScript = (script: WindowsScript): string =>
+  toFile(
+    "Quoin: the detection script of an Intune remediation or Win32 app. It changes nothing.",
+    script,
+    `if (-not $current -or $own.Count -gt 1) { throw "To be installed: $comment" }
+${
+  script.certificate
+    ? `${buildStoreOpening(script.certificate, "ReadOnly")}
+if ($authority.Thumbprint -notin $store.Certificates.Thumbprint) { throw "To be trusted: $($authority.Subject)" }`
+    : ""
 }
-if ($isForeign) { throw ${quotePowershell(sentences.taken)} }
-$address = ${quotePowershell(address)}
-$comment = ${quotePowershell(`Quoin ${address.split("/", 3).join("/")}`)}
-${certificate ? buildTrustCommands(certificate) : ""}$hasMoved = $installed.Comment -like 'Quoin http*' -and $installed.Comment -ne $comment
-if ($installed -and -not $hasMoved) { exit 0 }
-if (-not (Get-Command Add-Printer).Parameters.ContainsKey('IppURL')) {
-  Write-Warning ${quotePowershell(sentences.missing)}
-  Write-Output $address
-  exit 1
+${buildNameQuery(script)}
+try { $name = Request-Name } catch { "Installed, but not reached: $($_.Exception.Message)"; exit 0 }
+if ($current.Name -cne $name) { throw "To be renamed: $name" }
+"Installed: $name"
+exit 0
+`,
+  );
+
+/**
+ * Adds the printer beside the earlier one. Windows refuses that if it knows the queue's `printer-uuid`. Then a printer
+ * that was added by hand is kept. One at an earlier address is removed first, and put back if the new one fails.
+ */
+const addition = `function Add-Queue([string]$asked) {
+  $before = (Get-Printer).Name
+  try { Add-Printer -Name $asked -IppURL $address -Comment $comment }
+  catch { if ($_.FullyQualifiedErrorId -notlike '*0x8007070a*') { throw } }
+  # Windows may ignore the name and the comment that it is given.
+  $added = Get-Printer | Where-Object { $_.Name -notin $before -and $_.DriverName -like '*IPP*' }
+  $added | Where-Object { $_.Comment -eq $comment -or $_.Comment -notlike 'Quoin http*' } | Select-Object -First 1
 }
-${removal}
-Invoke-WithRetries { Add-Printer -Name $printer -IppURL $address -Comment $comment }
-Write-Output ${quotePowershell(sentences.added)}
-`);
+if (-not $current) { $current = Add-Queue $(if ($own) { "$name (new)" } else { $name }) }
+if (-not $current -and -not $own) {
+  $own = $current = $all | Where-Object { $_.Name -eq $queue -and $_.DriverName -like '*IPP*' }
+  if (-not $current) { throw "Windows has $queue already, under another name. Remove that printer." }
+  $name = Request-Name
 }
+if (-not $current) {
+  $earlier = $own[0]
+  Remove-Printer -InputObject $earlier
+  try { $current = Invoke-WithRetries { Add-Queue $name } }
+  finally {
+    $same = @{ Name = $earlier.Name; Comment = $earlier.Comment }
+    if (-not $current) {
+      try { Add-Printer @same -DriverName $earlier.DriverName -PortName $earlier.PortName }
+      catch { Add-Printer @same -IppURL ([uri]::new([uri]$earlier.Comment.Split(' ')[1], ([uri]$address).AbsolutePath)).AbsoluteUri }
+      Restore-Defaults $earlier.Name
+    }
+  }
+  if (-not $current) { throw "Windows did not add $comment." }
+}`;
+
+/** Builds the script that adds the printer, or corrects its address and name. Nothing is removed unless the box answers. */
+export const buildInstallationScript = (script: WindowsScript): string =>
+  toFile(
+    'Quoin: adds a printer to this computer, or brings it up to date. With the word "remove" it takes it away.',
+    script,
+    String.raw`if ($args -contains 'remove') { ${removal}; exit 0 }
+if (-not (Get-Command Add-Printer).Parameters.ContainsKey('IppURL')) { ${quotePowershell(script.sentences.missing)}; $address; exit 1 }
+${script.certificate ? buildTrustCommands(script.certificate) : ""}${buildNameQuery(script)}
+try { $name = if ($current) { Request-Name } else { Invoke-WithRetries { Request-Name } } }
+catch {
+  ${quotePowershell(script.sentences.away)} -f $queue
+  if ($current) { $_.Exception.Message; exit 0 } else { throw }
+}
+# Windows remembers each user's default printer by name. Only those of signed-in users can be read.
+$defaults = try { Get-ItemProperty 'Registry::HKEY_USERS\*\Software\Microsoft\Windows NT\CurrentVersion\Windows' -ErrorAction SilentlyContinue } catch { }
+function Restore-Defaults([string]$to) {
+  foreach ($default in $defaults) {
+    $printer, $port = "$($default.Device)".Split([char[]]',', 2)
+    if ($port -and $printer -in $own.Name) { Set-ItemProperty -LiteralPath $default.PSPath -Name Device -Value "$to,$port" }
+  }
+}
+${addition}
+Get-Printer | Where-Object { $_.Name -in $own.Name -and $_.Name -ne $current.Name } | ForEach-Object { Remove-Printer -InputObject $_ }
+if ($current.Comment -ne $comment) { Set-Printer -InputObject $current -Comment $comment }
+if ($current.Name -cne $name) { Rename-Printer -InputObject $current -NewName $name }
+Restore-Defaults $name
+${quotePowershell(script.sentences.added)} -f $name
+exit 0
+`,
+  );
+
+const removal = "$own | ForEach-Object { Remove-Printer -InputObject $_ }";
 
 /** Builds the script that removes the printer. It is a file of its own, because Intune passes no arguments. */
 export const buildRemovalScript = (script: WindowsScript): string =>
-  toFile(`# Removes a printer of Quoin from this computer. Assign it in the place of the script that adds the printer.
-${buildSearch(script)}
-${removal}
-${script.certificate ? buildDistrustCommands(script.certificate) : ""}`);
+  toFile(
+    "Quoin: removes a printer from this computer. Assign it in the place of the scripts that add the printer.",
+    script,
+    `${removal}\n${script.certificate ? buildDistrustCommands(script.certificate) : ""}exit 0\n`,
+  );

@@ -206,7 +206,12 @@ export const queueRoutes = defineRoutes("queues", {
           ),
         ),
     }),
-    answer: z.object({ uri: z.string(), scripts: z.array(z.object({ file: z.string(), text: z.string() })) }),
+    answer: z.object({
+      uri: z.string(),
+      scripts: z.array(z.object({ file: z.string(), text: z.string() })),
+      /** What the site needs so that the scripts still work after a box is replaced. */
+      lacks: z.enum(["name", "certificate"]).exactOptional(),
+    }),
   },
   "DELETE /api/v1/queues/{queue}": {
     summary: { en: "Remove a queue", fr: "Retirer une file" },

@@ -10,7 +10,10 @@ const icons = ["icon-192.png", "icon-512.png"] as const;
 
 export const identityAttributes: readonly PrinterAttribute[] = [
   declareDescription("printer-name", ({ name }) => nameValue("printer-name", truncateUtf8(name, 127))),
-  declareDescription("printer-info", ({ name }) => text("printer-info", truncateUtf8(name, 127))),
+  // The queue's title, followed by the login for a personal address. The scripts for Windows name the printer by it.
+  declareDescription("printer-info", ({ name, offer: { queue } }) =>
+    text("printer-info", truncateUtf8((queue.title || queue.name) + name.slice(queue.name.length), 127)),
+  ),
   declareDescription("printer-dns-sd-name", ({ name }) =>
     nameValue("printer-dns-sd-name", truncateUtf8(name, 63)),
   ),

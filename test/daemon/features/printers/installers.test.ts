@@ -6,7 +6,7 @@ import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
 import { makeAuthority } from "../../../../daemon/features/network/certificates/authority.ts";
 import type { Certificates } from "../../../../daemon/features/network/certificates/certificate-selection.ts";
-import { buildPowershellScript } from "../../../../daemon/features/printers/installers/powershell-script.ts";
+import { buildInstallationScript } from "../../../../daemon/features/printers/installers/powershell-script.ts";
 import {
   buildShellScript,
   toCupsName,
@@ -15,6 +15,8 @@ import { systemClock } from "../../../../daemon/runtime/clock.ts";
 import { systemRandom } from "../../../../daemon/runtime/random.ts";
 import { needs } from "../../../setup/tools.ts";
 import { requestApi, type ServedBox, signInBrowser, startFurnishedApi } from "../../http/api-fixture.ts";
+
+const scriptsPath = "/api/v1/queues/main/windows-scripts";
 
 /** Gives the box its own CA, and returns the certificate that devices must trust. */
 async function ownAuthority({ box }: ServedBox): Promise<X509Certificate> {
@@ -76,7 +78,7 @@ test("installers for managed devices include the printer and the box's certifica
   const network = JSON.parse(policies.OpenNetworkConfiguration);
   assert.deepEqual(new X509Certificate(network.Certificates[0].X509).raw, certificate.raw);
 
-  const start = await file("group-policy.ps1");
+  const start = await file("install.ps1");
   const [, inScript = ""] = /FromBase64String\('([^']+)'\)/.exec(start) ?? [];
   assert.deepEqual(new X509Certificate(Buffer.from(inScript, "base64")).raw, certificate.raw);
   assert.doesNotMatch(start, /RunAs/, "nobody is there to say yes");
@@ -110,35 +112,62 @@ test("a user's printer installers contain their personal print URL until they re
 
 test("queue names in installer scripts are escaped and kept within CUPS's limits", () => {
   const name = `it's "new" $(exit 3) ’; exit`;
-  const sentences = { added: name, missing: name, taken: name };
+  const sentences = { added: name, missing: name, away: name };
   const script = buildShellScript({ name, uri: "ipp://box/ipp/print/a", sentences });
   const output = execFileSync("sh", ["-s"], { input: `lpadmin() { :; }\n${script}`, encoding: "utf8" });
   assert.equal(output, `${name}\n`);
   assert.match(toCupsName(`${"é".repeat(200)} / #1`), /^quoin-[\w-]{1,121}$/);
-  const windows = buildPowershellScript({
+  const windows = buildInstallationScript({
     name,
     uri: "ipp://box/ipp/print/a",
     sentences,
     certificate: undefined,
-    tool: "intune",
+    isUnattended: true,
   });
-  assert.ok(windows.includes(`$printer = 'it''s "new" $(exit 3) ’’; exit'`));
+  assert.ok(windows.includes(`$queue = 'it''s "new" $(exit 3) ’’; exit'`));
 });
 
-test("Intune and Group Policy each get a script that adds a queue and one that removes it", async () => {
+test("Intune and Group Policy get the same scripts, also under their released names", async () => {
   await using it = await startFurnishedApi();
   await ownAuthority(it);
-  const { json } = await requestApi(
-    it.socket,
-    "GET",
-    "/api/v1/queues/main/windows-scripts?host=print.example",
-  );
+  const { json } = await requestApi(it.socket, "GET", `${scriptsPath}?host=print.example`);
   assert.equal(new URL(json.uri).hostname, "print.example");
-  assert.equal(json.scripts.length, 4);
+  const texts = new Map<string, string>();
   for (const { file, text } of json.scripts) {
+    texts.set(file, text);
     assert.match(text, /^\uFEFF#.*\r\n/, "Windows PowerShell needs the byte-order mark");
-    assert.equal(text.includes("Add-Printer -Name"), !file.endsWith("-remove.ps1"), file);
+    assert.equal(text.includes("Add-Printer -Name"), !/remove|detect/.test(file), file);
     assert.equal((await requestApi({ url: it.api.addresses.http }, "GET", `/add/main/${file}`)).status, 200);
   }
+  assert.equal(new Set(texts.values()).size, 3);
+  for (const tool of ["intune", "group-policy"]) {
+    assert.equal(texts.get(`${tool}.ps1`), texts.get("install.ps1"));
+    assert.equal(texts.get(`${tool}-remove.ps1`), texts.get("remove.ps1"));
+  }
   assert.equal((await requestApi(it.socket, "GET", "/api/v1/queues/cellar/windows-scripts")).status, 404);
+});
+
+test("the scripts for Windows come with what the site lacks for replacing a box", async (t) => {
+  await using it = await startFurnishedApi();
+  await ownAuthority(it);
+  const ask = async (query: string) => (await requestApi(it.socket, "GET", scriptsPath + query)).json;
+  for (const query of ["", "?host=192.168.1.7", "?host=quoin-3fa2.local"])
+    assert.equal((await ask(query)).lacks, "name", query);
+  assert.equal((await ask("?host=print.example")).lacks, undefined, "a backup has the authority");
+
+  const { accounting, certificates } = it.box.deps;
+  const query = accounting.query.bind(accounting);
+  t.mock.method(accounting, "query", (asked: Parameters<typeof query>[0]) =>
+    asked.name === "boxes" ? [{ id: "a" }, { id: "b" }] : query(asked),
+  );
+  assert.equal((await ask("?host=print.example")).lacks, "certificate");
+  Object.assign(certificates, { hasExternalCertificate: (host: string) => host === "print.example" });
+  const covered = await ask("?host=print.example");
+  assert.equal(covered.lacks, undefined);
+  assert.doesNotMatch(covered.scripts[1].text, /X509Store/);
+  assert.match(
+    (await ask("?host=192.168.1.7")).scripts[1].text,
+    /X509Store/,
+    "an address gets the box's own",
+  );
 });
