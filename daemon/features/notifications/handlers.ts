@@ -5,7 +5,12 @@ import { isPushService } from "../../domain/reports/push-address.ts";
 import type { Handlers } from "../../http/handler.ts";
 import type { AccountState } from "../../runtime/mail/account-health.ts";
 import type { Language } from "../../words/index.ts";
-import { describeMailFailure, describeMailQueue, refuseMail } from "./mail-failure-text.ts";
+import {
+  describeMailFailure,
+  describeMailQueue,
+  describeOwnFailure,
+  refuseMail,
+} from "./mail-failure-text.ts";
 import {
   buildTrialMail,
   endOAuthSetup,
@@ -47,7 +52,7 @@ export const handlers: Handlers<typeof routes> = {
           at,
           tries,
           ...(failedAt === undefined ? { nextAt: Math.max(nextAt, pause?.until ?? 0) } : {}),
-          ...(failure ? { sentence: describeMailFailure(language, failure) } : {}),
+          ...(failure ? { sentence: describeOwnFailure(language, failure) } : {}),
         })),
     };
   },

@@ -36,6 +36,12 @@ export function describeMailFailure(language: Language, failure: MailFailure): s
     .join(" ");
 }
 
+/** Describes one mail's failure in a list. The advice for a paused queue is given once, with the server. */
+export const describeOwnFailure = (language: Language, failure: MailFailure): string =>
+  failure.pausesQueue
+    ? say(language, "mail.told", { told: failure.told })
+    : describeMailFailure(language, failure);
+
 /** Says how many mails wait, and until about when. */
 export function describeMailQueue(
   language: Language,

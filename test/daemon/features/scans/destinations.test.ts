@@ -127,6 +127,16 @@ test("a scan whose mail is never confirmed is sent twice at most, and stays with
   assert.deepEqual([tries, nextAt, arrived], [2, undefined, undefined]);
 });
 
+test("a scan that the mail server finds too large does not blame its owner's address", async (t) => {
+  const site = await createScanFixture(t, new ManualClock());
+  site.mailFails = { problem: "large", told: "552 5.3.4", isFinal: true, blames: "mail" };
+  const scan = await site.scans.take({ scanner, owner: amelie, document: Readable.from([pdf]) });
+  assert.ok(!isRefusal(scan));
+  await until(() => site.store.get(scan.id)?.to);
+  await site.scans.send(scan.id, "mail");
+  assert.equal(await until(() => site.store.get(scan.id)?.problem), "mail-large");
+});
+
 test("a scan that waited for a paused server is still repeated once after a lost answer", async (t) => {
   const clock = new ManualClock();
   const site = await createScanFixture(t, clock);
