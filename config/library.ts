@@ -53,6 +53,10 @@ const entries = {
       example: '"-----BEGIN CERTIFICATE----- … -----END PRIVATE KEY-----"',
       secret: "voters",
     }),
+  cardAlone: booleanSetting(
+    false,
+    "Whether a card's number signs in with any PIN, at a system that checks none.",
+  ),
   stopLost: booleanSetting(true, "Whether a card that is reported lost stops printing."),
   stopExpired: booleanSetting(false, "Whether a membership that has expired stops printing."),
   stopBarred: booleanSetting(false, "Whether a patron who may not borrow may not print either."),

@@ -28,7 +28,12 @@ const settingsOfLevel4: readonly string[] = [
   "scans.strictOwners",
   "visits.keepHours",
 ];
-const settingsOfLevel5 = ["cluster.waitSeconds", "library.location", "library.certificate"];
+const settingsOfLevel5 = [
+  "cluster.waitSeconds",
+  "library.location",
+  "library.certificate",
+  "library.cardAlone",
+];
 
 /** Changes settings. If that fails, returns a refusal with a localised message for each invalid field. */
 export async function changeSettings(

@@ -254,6 +254,10 @@ export const settings = {
     label: "Client certificate",
     what: "Only if your provider requires one, as Alma does. PEM, with its key.",
   },
+  "library.cardAlone": {
+    label: "Sign in by the card's number alone",
+    what: "Only for a library system that checks no PINs. Whoever knows a number can then spend that patron's credit and print their documents.",
+  },
   "library.stopLost": { label: "Refuse lost cards", what: "A finder can't print with it." },
   "library.stopExpired": {
     label: "Refuse expired cards",

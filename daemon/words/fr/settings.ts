@@ -356,6 +356,10 @@ export const settings: Readonly<Record<keyof typeof english, French>> = {
     what: "Seulement si votre fournisseur l'exige, comme Alma. En PEM, avec sa clé.",
     mustBe: "un certificat et sa clé privée en PEM, sans phrase secrète",
   },
+  "library.cardAlone": {
+    label: "Se connecter avec le seul numéro de carte",
+    what: "Seulement si le système ne vérifie aucun PIN. Qui connaît un numéro peut alors dépenser le crédit de ce lecteur et imprimer ses documents.",
+  },
   "library.stopLost": {
     label: "Refuser les cartes perdues",
     what: "Qui en trouve une ne peut pas imprimer avec.",

@@ -34,6 +34,8 @@ export function PatronsStep({ isDone, next, back }: StepProps) {
     toast({ sentence: service.test.sentence });
     next();
   });
+  // The sentence of a failed test may point to this switch.
+  const shownNames = trial.data?.test?.passed === false ? [...names, "library.cardAlone"] : names;
   return (
     <WizardStep
       title={say("first-run.patrons")}
@@ -50,7 +52,7 @@ export function PatronsStep({ isDone, next, back }: StepProps) {
     >
       <Stack maw={560}>
         {view ? (
-          <SettingsForm key={round} view={view} names={names} close={() => trial.mutate(card.values)}>
+          <SettingsForm key={round} view={view} names={shownNames} close={() => trial.mutate(card.values)}>
             <CardFields card={card} />
           </SettingsForm>
         ) : (

@@ -73,7 +73,7 @@ const groups = {
     hint: "patrons.hint",
     names: under(
       "library",
-      "url institution user password location certificate stopLost stopExpired stopBarred stopOverdue stopOwing graceHours",
+      "url institution user password location certificate cardAlone stopLost stopExpired stopBarred stopOverdue stopOwing graceHours",
     ),
   },
   "mail-to-print": {

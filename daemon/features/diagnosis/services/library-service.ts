@@ -22,6 +22,7 @@ function judgeTrial({ problem, card, hasChecksums }: LibraryTrial, settings: Con
   if (!card) return pass((language) => say(language, "service.test.library"));
   if (typeof card === "string") return fail((language) => say(language, `patrons.card.${card}`));
   const isStopped = card.blocks.some((block) => settings[`stop${block}`]);
+  const checked = isStopped ? "blocked" : "right";
   const listRead = (language: Language): ServiceFact[] => {
     const unsent = say(language, "patrons.unsent");
     const blocks = card.blocks.map((block) => say(language, `patrons.block.${block}`));
@@ -39,7 +40,7 @@ function judgeTrial({ problem, card, hasChecksums }: LibraryTrial, settings: Con
     ];
   };
   return {
-    ...pass((language) => say(language, `patrons.card.${isStopped ? "blocked" : "right"}`)),
+    ...pass((language) => say(language, `patrons.card.${card.isPinRight ? checked : "unchecked"}`)),
     listRead,
   };
 }
@@ -56,7 +57,7 @@ export const library: ServiceEntry = {
     ];
   },
   planTest: ({ config: { library: settings }, library: system }) => ({
-    setup: (["url", "institution", "user", "password", "location", "certificate"] as const).map(
+    setup: (["url", "institution", "user", "password", "location", "certificate", "cardAlone"] as const).map(
       (name) => settings[name],
     ),
     run: async (_login, card) => judgeTrial(await system.test(card), settings),

@@ -36,6 +36,8 @@ export const services = {
   "patrons.barcode.hint": "For the test only. Choose a patron with an accent in their name.",
   "patrons.test": "Run the test",
   "patrons.pin": "Card's PIN",
+  "patrons.card.unchecked":
+    "This card signs in with any PIN, because the library system checks none. Whoever knows its number can spend its credit and print its documents.",
   "patrons.card.right": "The test card signs in, and a wrong PIN is refused.",
   "patrons.card.blocked": "The test card's PIN is right, but a block stops it from printing.",
   "patrons.card.wrong": "The test card's number or PIN is wrong. Type them again.",
@@ -64,7 +66,7 @@ export const services = {
   "patrons.problem.garbled": "The answer is damaged, or isn't SIP2. Check the port, and whether it uses TLS.",
   "patrons.problem.other-patron": "The library system answered about another card. Tell its provider.",
   "patrons.problem.pin-unchecked":
-    "The library system doesn't check PINs, so nobody can sign in. Have its provider turn that on. In FOLIO, it is patronPasswordVerificationRequired.",
+    "The library system doesn't check PINs, so nobody can sign in. Have its provider turn that on. In FOLIO, it is patronPasswordVerificationRequired. Or turn on “Sign in by the card's number alone”.",
   "patrons.problem.cut-off": "This box asks through the other boxes, and reaches none. Check its network.",
   "service.guests": "Guests",
   "service.guests.what": "Visitors send a document and get a code, without signing up.",

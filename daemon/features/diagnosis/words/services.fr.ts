@@ -39,6 +39,8 @@ export const services: Translation<typeof english> = {
   "patrons.barcode.hint": "Pour le test seulement. Choisissez un lecteur dont le nom porte un accent.",
   "patrons.test": "Lancer le test",
   "patrons.pin": "PIN de la carte",
+  "patrons.card.unchecked":
+    "Cette carte se connecte avec n'importe quel PIN, car le système n'en vérifie aucun. Qui connaît son numéro peut dépenser son crédit et imprimer ses documents.",
   "patrons.card.right": "La carte d'essai est acceptée, et un PIN faux est refusé.",
   "patrons.card.blocked": "Le PIN de la carte d'essai est juste, mais un blocage l'empêche d'imprimer.",
   "patrons.card.wrong": "Le numéro ou le PIN de la carte d'essai est faux. Saisissez-les à nouveau.",
@@ -68,7 +70,7 @@ export const services: Translation<typeof english> = {
     "La réponse est abîmée, ou n'est pas du SIP2. Vérifiez le port, et s'il utilise TLS.",
   "patrons.problem.other-patron": "Le système a répondu pour une autre carte. Prévenez qui le gère.",
   "patrons.problem.pin-unchecked":
-    "Le système ne vérifie pas les PIN : personne ne peut se connecter. Faites activer ce contrôle. Dans FOLIO, c'est patronPasswordVerificationRequired.",
+    "Le système ne vérifie pas les PIN : personne ne peut se connecter. Faites activer ce contrôle. Dans FOLIO, c'est patronPasswordVerificationRequired. Ou activez « Se connecter avec le seul numéro de carte ».",
   "patrons.problem.cut-off": "Ce boîtier passe par les autres, et n'en joint aucun. Vérifiez son réseau.",
   "service.guests": "Invités",
   "service.guests.what": "Un visiteur envoie son document et reçoit un code, sans inscription.",

@@ -170,7 +170,7 @@ export class LibrarySystem implements Library {
       if (!user && /\D/.test(barcode)) return "unknown";
       throw new LibraryError("other-patron");
     }
-    if (pin === undefined) return answer;
+    if (pin === undefined || (answer.isPinRight === undefined && config.library.cardAlone)) return answer;
     if (answer.isPinRight === undefined) throw new LibraryError("pin-unchecked");
     if (!answer.isPinRight) return "wrong";
     if (isRemembered) return answer;

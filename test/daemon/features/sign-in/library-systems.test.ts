@@ -79,10 +79,19 @@ for (const name of Object.keys(accentedNames) as (keyof typeof accentedNames)[])
   });
 }
 
-test("a FOLIO that checks no PIN lets nobody in, and the test says why", async (t) => {
-  const { enter, library, ordinary } = await setUp(t, "folio", { checksPins: false });
+test("a FOLIO that checks no PIN lets nobody in, until the site accepts the number alone", async (t) => {
+  const { enter, set, library, ordinary } = await setUp(t, "folio", { checksPins: false });
   assert.equal(await enter(ordinary.barcode, ordinary.pin), "library-away");
   assert.deepEqual(await library.test(ordinary), { problem: "pin-unchecked" });
+  set({ cardAlone: true });
+  assert.equal(await enter(ordinary.barcode, "0000"), ordinary.name);
+  assert.equal(await enter("29999", "0000"), "sign-in-failed");
+});
+
+test("accepting the number alone admits no wrong PIN at a system that checks PINs", async (t) => {
+  const { enter, set, ordinary } = await setUp(t, "folio");
+  set({ cardAlone: true });
+  assert.equal(await enter(ordinary.barcode, "0000"), "sign-in-failed");
 });
 
 for (const errorDetection of [false, true])
