@@ -51,6 +51,7 @@ async function startStory() {
   const state = { outage: undefined as Value<typeof outage> | undefined, outages: 0, turn: 0 };
   const seen = { last: "" as "" | "accepted" | "refused anew", refused: new Set<string>() };
   const lostAnswers: string[] = [];
+  let isSignInRefused = false;
   const refuseAll = (step: SmtpStep): string | false => {
     if (state.outage?.step !== step) return false;
     const { code, status, refuses } = state.outage;
@@ -65,6 +66,11 @@ async function startStory() {
       const isNew = state.outage?.refuses.length === 1 && !seen.refused.has(to);
       seen.last = general && isNew ? "refused anew" : "";
       if (to) seen.refused.add(to);
+      isSignInRefused = ["GREETING", "EHLO", "AUTH"].includes(step);
+    } else if (step === "AUTH" && isSignInRefused) {
+      // The box signs in again without any mail, to notice such a repair.
+      seen.last = "";
+      isSignInRefused = false;
     } else if (step === "END") {
       seen.last = site.server.dropsAnswers ? "" : "accepted";
       if (site.server.dropsAnswers) lostAnswers.push(to.replace(/@.*/, ""));
